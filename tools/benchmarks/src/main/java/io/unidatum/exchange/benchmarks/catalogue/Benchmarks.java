@@ -13,6 +13,7 @@ import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.page.PageProgram;
 import io.unidatum.exchange.benchmarks.path.BuildsProgram;
+import io.unidatum.exchange.benchmarks.path.FeedProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
@@ -70,7 +71,7 @@ public final class Benchmarks implements TaskCatalogue {
                         TURNS        measured turns per part and JVM; default: 5
                         WARMUPS      warm-up turns before them; default: 3
                         COMMANDS     commands per turn; default: 2000000
-                        ROUNDS       JVMs per build, one after the other; default: 1
+                        ROUNDS       JVMs per build; default: 1
                         FROM         a commit from 14404fd9 on, or a distribution's folder: that build and this one
                                      alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3,
                                      COMMANDS=400000 and PART=small,promise,state,peer
@@ -169,6 +170,23 @@ public final class Benchmarks implements TaskCatalogue {
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,
                         isComparison ? BuildsProgram.class : PathProgram.class,
+                        "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+                forked(
+                        "feed",
+                        "From an order to the subscribers of each channel, beside a bare cluster and server",
+                        """
+                        PART         trades, book, level3, sbe, fills, several of them separated by commas, or all;
+                                     default: all
+                        SUBSCRIBERS  the larger audience; fills has at most 200, and the other is 1; default: 1000
+                        DURATION_S   timed seconds per channel, audience and load, at most 30; default: 15
+                        WARMUP_S     seconds of warm-up of each build; default: 40
+                        TURNS        turns of each build; default: 1
+                        FROM         a commit or a distribution's folder: that build and this one take turns
+                        PREPARE      no: do not bring the builds' class caches up to date; default: yes
+                        FOLDER       folder for all data; default: a temporary one
+                        All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        """,
+                        FeedProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "curve",

@@ -38,8 +38,13 @@ final class RestOrders {
     }
 
     static ByteBuffer request(final int account, final String side, final String quantity) {
-        final String body = "{\"symbol\":\"DEC/USD\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":\""
-                + quantity + "\",\"price\":\"100\"}";
+        return request(account, "DEC/USD", side, quantity, "100");
+    }
+
+    static ByteBuffer request(
+            final int account, final String symbol, final String side, final String quantity, final String price) {
+        final String body = "{\"symbol\":\"" + symbol + "\",\"side\":\"" + side
+                + "\",\"type\":\"limit\",\"quantity\":\"" + quantity + "\",\"price\":\"" + price + "\"}";
         final String text = "POST /api/v1/orders HTTP/1.1\r\nHost: localhost\r\nX-Test-Account: " + account
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));

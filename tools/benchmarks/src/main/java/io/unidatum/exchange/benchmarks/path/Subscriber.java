@@ -6,24 +6,34 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A WebSocket client that subscribes to one instrument's trades and passes each text message to a consumer. */
+/** A WebSocket client that sends one subscription and passes each message to a consumer, with a character per byte. */
 final class Subscriber implements Poller.Reader {
     private static final int MAX_MESSAGE_LENGTH = 32 * 1024;
     private static final String HANDSHAKE = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
             + "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
-    private static final String SUBSCRIBE = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
+    private static final String TRADES = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
     private static final byte WHOLE_TEXT = (byte) 0x81;
+    private static final byte WHOLE_BINARY = (byte) 0x82;
     private static final int MASKED = 0x80;
     private static final int MASK_LENGTH = 4;
     private static final int LENGTH_OF_TWO_BYTES = 126;
     private static final int LENGTH_OF_EIGHT_BYTES = 127;
 
     private final SocketChannel channel;
+    private final String subscription;
     private final Consumer<String> messages;
     private final ByteBuffer input = ByteBuffer.allocate(MAX_MESSAGE_LENGTH);
     private boolean isOpen;
 
+    /** Subscribes to the trades of DEC/USD. */
     Subscriber(final Poller poller, final int port, final Consumer<String> messages) throws IOException {
+        this(poller, port, TRADES, messages);
+    }
+
+    /** The subscription must have at most 125 characters. */
+    Subscriber(final Poller poller, final int port, final String subscription, final Consumer<String> messages)
+            throws IOException {
+        this.subscription = subscription;
         this.messages = messages;
         channel = poller.connect(port, this);
         channel.write(ByteBuffer.wrap(HANDSHAKE.getBytes(StandardCharsets.US_ASCII)));
@@ -59,11 +69,11 @@ final class Subscriber implements Poller.Reader {
         input.position(end + 4);
         isOpen = true;
         // A zero mask leaves the payload unchanged.
-        channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + SUBSCRIBE.length())
+        channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + subscription.length())
                 .put(WHOLE_TEXT)
-                .put((byte) (MASKED | SUBSCRIBE.length()))
+                .put((byte) (MASKED | subscription.length()))
                 .putInt(0)
-                .put(SUBSCRIBE.getBytes(StandardCharsets.US_ASCII))
+                .put(subscription.getBytes(StandardCharsets.US_ASCII))
                 .flip());
     }
 
@@ -82,7 +92,7 @@ final class Subscriber implements Poller.Reader {
             input.position(start);
             return false;
         }
-        if (kind == WHOLE_TEXT) {
+        if (kind == WHOLE_TEXT || kind == WHOLE_BINARY) {
             messages.accept(new String(input.array(), input.position(), (int) length, StandardCharsets.ISO_8859_1));
         }
         input.position(input.position() + (int) length);

@@ -1,0 +1,82 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Locale;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The WebSocket channels of the feed benchmark. Each sends one update for an order of the {@link FeedProbe}. */
+enum FeedChannel {
+    TRADES("trades", ""),
+    BOOK("orderbook", ""),
+    LEVEL3("level3", ""),
+    SBE("trades", ",\"encoding\":\"sbe\"") {
+        @Override
+        boolean isUpdate(final String message) {
+            return !message.startsWith("{");
+        }
+
+        @Override
+        Instant timeOf(final String update) {
+            final UnsafeBuffer frame = new UnsafeBuffer(update.getBytes(StandardCharsets.ISO_8859_1));
+            final TradesDecoder trades =
+                    new TradesDecoder().wrapAndApplyHeader(frame, FRAME_HEADER_LENGTH, new MessageHeaderDecoder());
+            return Instant.EPOCH.plusNanos(trades.tradeList().next().time());
+        }
+    },
+    FILLS("account", "") {
+        @Override
+        String subscription() {
+            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + FeedProbe.MAKER + "\"}";
+        }
+
+        @Override
+        boolean isUpdate(final String message) {
+            return message.contains("\"event\":\"fill\"");
+        }
+
+        @Override
+        int subscribers(final int wanted) {
+            return Math.min(wanted, MAX_CONNECTIONS_PER_ACCOUNT);
+        }
+    };
+
+    private static final int FRAME_HEADER_LENGTH = 6;
+    private static final int MAX_CONNECTIONS_PER_ACCOUNT = 200;
+    private static final String TIME = "\"time\":\"";
+
+    private final String channel;
+    private final String options;
+
+    FeedChannel(final String channel, final String options) {
+        this.channel = channel;
+        this.options = options;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    String subscription() {
+        return "{\"type\":\"subscribe\",\"channel\":\"" + channel + "\",\"symbol\":\"" + FeedProbe.SYMBOL + "\""
+                + options + "}";
+    }
+
+    /** Returns how many of the wanted subscribers a gateway admits. */
+    int subscribers(final int wanted) {
+        return wanted;
+    }
+
+    /** Whether a message that follows the subscription's confirmation is an update, rather than a heartbeat. */
+    boolean isUpdate(final String message) {
+        return message.contains("\"snapshot\":false");
+    }
+
+    /** Returns the cluster time of the order that caused an update. */
+    Instant timeOf(final String update) {
+        final int start = update.indexOf(TIME) + TIME.length();
+        return Instant.parse(update.substring(start, update.indexOf('"', start)));
+    }
+}

@@ -1,0 +1,47 @@
+package io.unidatum.exchange.benchmarks.path;
+
+import io.unidatum.exchange.benchmarks.Load;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Sends the orders whose updates the feed benchmark times. Each sells a small part of one large bid, and so causes one
+ * trade, one change of the book and one fill for the maker. No other load uses its market or its accounts.
+ */
+final class FeedProbe implements AutoCloseable {
+    static final String SYMBOL = "ETH/USD";
+    static final int MAKER = RestOrders.FIRST_ACCOUNT + RestOrders.ACCOUNTS - 1;
+
+    private static final int TAKER = MAKER - 1;
+    private static final String PRICE = "10";
+
+    private final Poller poller = new Poller();
+    private final ByteBuffer sale = RestOrders.request(TAKER, SYMBOL, "sell", "0.0001", PRICE);
+    private final HttpLine line;
+    private ByteBuffer request;
+
+    /** Connects and places the bid, which lasts for a million sales. */
+    FeedProbe(final int port) throws IOException, InterruptedException {
+        line = new HttpLine(poller, port, () -> request.rewind(), response -> {});
+        poller.start();
+        send(RestOrders.request(MAKER, SYMBOL, "buy", "100", PRICE));
+    }
+
+    /** Sends an order and waits for its response. */
+    void sell() throws InterruptedException {
+        send(sale);
+    }
+
+    @Override
+    public void close() throws IOException {
+        poller.close();
+    }
+
+    private void send(final ByteBuffer order) throws InterruptedException {
+        request = order;
+        if (Load.start(List.of(line), 0).await().accepted() != 1) {
+            throw new IllegalStateException("an order in " + SYMBOL + " was rejected");
+        }
+    }
+}
