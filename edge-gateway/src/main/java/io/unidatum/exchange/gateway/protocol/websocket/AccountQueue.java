@@ -64,15 +64,16 @@ final class AccountQueue {
         final List<AccountStreams.Message> later = List.copyOf(early);
         early.clear();
         resize(0);
-        requested.forEach(this::send);
+        final SharedJson json = new SharedJson();
+        requested.forEach(text -> send(text, json));
         maxSize = size + MAX_WAITING;
         sequence = upTo;
         warning = initialWarning;
-        later.forEach(this::take);
+        later.forEach(message -> take(message, json));
     }
 
     /** Sends or buffers an account event. */
-    void take(final AccountStreams.Message message) {
+    void take(final AccountStreams.Message message, final SharedJson json) {
         if (!connection.isOpen()) {
             return;
         }
@@ -82,7 +83,7 @@ final class AccountQueue {
             early.add(message);
             resize(size + message.size());
         } else if (message.sequence() > sequence) {
-            message.texts().forEach(this::send);
+            message.texts().forEach(text -> send(text, json));
         }
         if (size > maxSize) {
             disconnect();
@@ -93,11 +94,15 @@ final class AccountQueue {
     void warn(final String lateness) {
         if (sequence != UNKNOWN && !Objects.equals(lateness, warning)) {
             warning = lateness;
-            send(AccountText.of(Json.object()
-                    .put("type", "warning")
-                    .put("channel", "account")
-                    .put("account", Long.toUnsignedString(connection.caller().account()))
-                    .put("warning", lateness)));
+            send(
+                    AccountText.of(Json.object()
+                            .put("type", "warning")
+                            .put("channel", "account")
+                            .put(
+                                    "account",
+                                    Long.toUnsignedString(connection.caller().account()))
+                            .put("warning", lateness)),
+                    new SharedJson());
         }
     }
 
@@ -131,9 +136,9 @@ final class AccountQueue {
         size = newSize;
     }
 
-    private void send(final AccountText text) {
+    private void send(final AccountText text, final SharedJson json) {
         if (waiting.isEmpty() && connection.isWritable()) {
-            connection.send(text.json());
+            connection.send(json.of(text));
         } else if (connection.isOpen()) {
             waiting.addLast(text);
             resize(size + text.size());

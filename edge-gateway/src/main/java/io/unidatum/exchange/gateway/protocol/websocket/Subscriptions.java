@@ -106,11 +106,12 @@ public final class Subscriptions {
     }
 
     void onAccountMessages(final List<AccountStreams.Message> messages) {
+        final SharedJson json = new SharedJson();
         for (final AccountStreams.Message message : messages) {
             final Set<Connection> listeners = accountListeners.get(message.account());
             if (listeners != null) {
                 List.copyOf(listeners)
-                        .forEach(connection -> connection.account().take(message));
+                        .forEach(connection -> connection.account().take(message, json));
             }
         }
     }

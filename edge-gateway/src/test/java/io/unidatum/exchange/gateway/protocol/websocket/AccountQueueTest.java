@@ -25,11 +25,11 @@ class AccountQueueTest {
     @Test
     void shouldSendAllInOrderOnceAClientReadsOn() {
         queue.open();
-        queue.take(message(7, "before the snapshot"));
-        queue.take(message(8, "behind it"));
+        queue.take(message(7, "before the snapshot"), new SharedJson());
+        queue.take(message(8, "behind it"), new SharedJson());
         full = true;
         queue.begin(List.of(text("snapshot"), text("more of it"), text("subscribed")), 7, null);
-        queue.take(message(9, "last"));
+        queue.take(message(9, "last"), new SharedJson());
         assertThat(sent).isEmpty();
 
         full = false;
@@ -44,10 +44,10 @@ class AccountQueueTest {
         full = true;
         queue.begin(Collections.nCopies(10, text(MEGABYTE)), 7, null);
         for (int i = 0; i < 4; i++) {
-            queue.take(message(8, MEGABYTE));
+            queue.take(message(8, MEGABYTE), new SharedJson());
         }
         assertThat(sent).isEmpty();
-        queue.take(message(8, "one too many"));
+        queue.take(message(8, "one too many"), new SharedJson());
         assertThat(sent).containsExactly("SLOW_CONSUMER");
         assertThat(queue.size()).isZero();
     }
