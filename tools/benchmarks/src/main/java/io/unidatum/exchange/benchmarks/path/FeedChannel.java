@@ -29,7 +29,7 @@ enum FeedChannel {
     FILLS("account", "") {
         @Override
         String subscription() {
-            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + FeedProbe.MAKER + "\"}";
+            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + FeedProbe.TAKER + "\"}";
         }
 
         @Override

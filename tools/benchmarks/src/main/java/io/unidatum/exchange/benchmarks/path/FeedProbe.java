@@ -7,13 +7,13 @@ import java.util.List;
 
 /**
  * Sends the orders whose updates the feed benchmark times. Each sells a small part of one large bid, and so causes one
- * trade, one change of the book and one fill for the maker. No other load uses its market or its accounts.
+ * trade, one change of the book and one fill for the seller. No other load uses its market or its accounts.
  */
 final class FeedProbe implements AutoCloseable {
     static final String SYMBOL = "ETH/USD";
-    static final int MAKER = RestOrders.FIRST_ACCOUNT + RestOrders.ACCOUNTS - 1;
+    static final int TAKER = RestOrders.FIRST_ACCOUNT + RestOrders.ACCOUNTS - 1;
 
-    private static final int TAKER = MAKER - 1;
+    private static final int MAKER = TAKER - 1;
     private static final String PRICE = "10";
 
     private final Poller poller = new Poller();
