@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Aeron runs a service's background work whenever the service waits for its journal, which can happen at any command of
- * a batch. This test forces that work each time the service reads from the batch.
+ * a batch. This test forces that work before each frame that the batch writes.
  */
 @Timeout(120)
 class ServicePositionTest {
@@ -82,10 +84,28 @@ class ServicePositionTest {
                         new MessageHeaderDecoder().wrap(buffer, offset).templateId();
                 if (templateId == BatchDecoder.TEMPLATE_ID && batchPosition == 0) {
                     batchPosition = ((Header) arguments[HEADER_ARGUMENT]).position();
-                    arguments[BUFFER_ARGUMENT] = intercept(DirectBuffer.class, buffer, (read, at) -> sample(service));
+                    beforeEachFrame(service, () -> sample(service));
                 }
             }
         });
+    }
+
+    /** Wraps the service's journal, because real back pressure cannot be timed to fall between two commands. */
+    private static void beforeEachFrame(final ClusteredService service, final Runnable action) {
+        try {
+            final Object reporter = field(service, "progress").get(service);
+            final Field journal = field(reporter, "journal");
+            final JournalSink writer = (JournalSink) journal.get(reporter);
+            journal.set(reporter, intercept(JournalSink.class, writer, (method, arguments) -> action.run()));
+        } catch (final ReflectiveOperationException ex) {
+            throw new AssertionError(ex);
+        }
+    }
+
+    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
+        final Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private void sample(final ClusteredService service) {
