@@ -8,10 +8,12 @@ import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Schedule;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.cluster.EchoRoundTrip;
+import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 /** One turn of the feed benchmark: either one build's channels, or the bare parts that limit them. Runs once. */
 final class FeedTurn {
     private static final int LOAD_PAIRS = 4;
-    private static final long POLL_MS = 50;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     /** The subscribers do not answer pings, so a gateway closes their sockets after a minute. */
     private static final long MAX_DURATION_S = 30;
@@ -123,15 +125,15 @@ final class FeedTurn {
         }
     }
 
-    private int startBroadcast(final Cleanup cleanup) throws IOException, InterruptedException {
+    private int startBroadcast(final Cleanup cleanup) throws IOException {
         final int port = FreePorts.contiguous(1);
         final Path output = cleanup.folder(settings, "bench-broadcast").resolve("output.txt");
         final LaunchedProcess server = cleanup.add(new LaunchedProcess(
                 "gateway", BareBroadcast.class, Map.of(BareBroadcast.PORT, Integer.toString(port)), output));
-        while (!Files.readString(output).contains(BareBroadcast.READY)) {
+        Await.until("the bare broadcast listens", START_TIMEOUT, () -> {
             server.check();
-            Thread.sleep(POLL_MS);
-        }
+            return Files.readString(output).contains(BareBroadcast.READY);
+        });
         return port;
     }
 
