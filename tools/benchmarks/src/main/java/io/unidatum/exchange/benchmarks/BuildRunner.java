@@ -25,20 +25,9 @@ public record BuildRunner(Distribution build, Map<String, String> settings) {
     }
 
     /**
-     * Runs a program with the JVM options that the build's own launcher gives to a node, and returns its figures.
+     * Starts a program with the JVM options that the build's own launcher gives to a node.
      *
      * @param options additional options, which take precedence.
-     */
-    public Map<Figure, Double> runAsNode(final Class<?> program, final List<String> options)
-            throws IOException, InterruptedException {
-        try (Cleanup cleanup = new Cleanup()) {
-            return startAsNode(program, options, "", cleanup).figures();
-        }
-    }
-
-    /**
-     * As {@link #runAsNode}, but returns at once, so that the program can take turns with another.
-     *
      * @param label precedes each line of its output.
      */
     public RunningProgram startAsNode(

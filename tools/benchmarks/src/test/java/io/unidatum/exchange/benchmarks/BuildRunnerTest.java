@@ -22,7 +22,7 @@ class BuildRunnerTest {
                 echo "FIGURE rate $RATE 1/s"
                 """);
 
-        final Map<Figure, Double> figures = runner.with("RATE", 7.5).runAsNode(Figures.class, List.of("-Dours"));
+        final Map<Figure, Double> figures = runAsNode(runner.with("RATE", 7.5), List.of("-Dours"));
 
         final Path lib = home.toRealPath().resolve("lib");
         assertThat(figures).isEqualTo(Map.of(new Figure("rate", "1/s"), 7.5));
@@ -37,7 +37,7 @@ class BuildRunnerTest {
     void shouldNotReturnTheFiguresOfAProgramThatFailed() throws IOException {
         final BuildRunner runner = runner("echo 'FIGURE rate 7 1/s'; exit 1");
 
-        assertThatThrownBy(() -> runner.runAsNode(Figures.class, List.of())).hasMessageStartingWith("Figures failed");
+        assertThatThrownBy(() -> runAsNode(runner, List.of())).hasMessageStartingWith("Figures failed");
     }
 
     @Test
@@ -58,6 +58,13 @@ class BuildRunnerTest {
                     .containsExactly("1", "2", "3", "4", "5", "6");
             assertThat(first.figures()).containsValue(3.0);
             assertThat(second.figures()).containsValue(6.0);
+        }
+    }
+
+    private static Map<Figure, Double> runAsNode(final BuildRunner runner, final List<String> options)
+            throws IOException, InterruptedException {
+        try (Cleanup cleanup = new Cleanup()) {
+            return runner.startAsNode(Figures.class, options, "", cleanup).figures();
         }
     }
 
