@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.orders.OrderService;
+import io.unidatum.exchange.gateway.core.orders.RiskReserve;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
@@ -56,7 +57,13 @@ record Trading(
                 () -> client.status().pendingCommands() >= limits.windowSize,
                 ctx.nanoClock);
         final CommandSender sender = new CommandSender(
-                client, admission, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.minNotional());
+                client,
+                admission,
+                new RiskReserve(limits.windowSize / 2, client::freeSlots, views.apiKeys()::firmOf),
+                limits.orderTimeout,
+                limits.leaderTimeout,
+                roundTrips,
+                views.minNotional());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

@@ -275,6 +275,11 @@ public final class ClusterClient implements AutoCloseable {
         return agent.clusterSessionId();
     }
 
+    /** Returns the number of commands for which the window has room. Does not allocate. */
+    public int freeSlots() {
+        return submissions.free();
+    }
+
     /** Returns the current status of the connection to the cluster. */
     public ClusterClientStatus status() {
         return agent.status(submissions.pending());

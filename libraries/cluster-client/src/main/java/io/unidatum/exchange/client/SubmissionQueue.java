@@ -93,6 +93,10 @@ final class SubmissionQueue {
         return isClosed ? 0 : Math.max(0, capacity - free.size());
     }
 
+    int free() {
+        return free.size();
+    }
+
     /** Drains submissions and returns their number. A batch is passed as the head of its chain. */
     int take(final Consumer<PendingCommand> consumer, final int limit) {
         return submitted.drain(consumer, limit);

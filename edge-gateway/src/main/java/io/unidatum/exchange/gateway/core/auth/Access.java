@@ -9,7 +9,7 @@ public enum Access {
     PUBLIC("", caller -> true),
     /** Reads an account. */
     READ("read", Caller::mayRead),
-    /** Cancels orders, which is accepted even while the gateway is starting. */
+    /** Reduces risk, as a cancel does, which is accepted even while the gateway is starting. */
     CANCEL("trade", Caller::mayTrade),
     /** Places or changes orders. */
     TRADE("trade", Caller::mayTrade),

@@ -68,7 +68,7 @@ public final class AccountCommands {
 
     /** Blocks the account and cancels all its orders. The reason is up to 64 characters of printable ASCII. */
     public CompletableFuture<Receipt> killSwitch(final CommandOrigin origin, final String reason) {
-        return send(Command.killSwitch(sender.header(origin, Access.TRADE, 0), reason));
+        return send(Command.killSwitch(sender.header(origin, Access.CANCEL, 0), reason));
     }
 
     /**
@@ -83,13 +83,13 @@ public final class AccountCommands {
     }
 
     /**
-     * Restarts the dead-man timer. It needs only cancel access, because a refused renewal would cancel all orders.
+     * Restarts the dead-man timer.
      *
      * @param timeoutNs the time after which all of the account's orders are cancelled; 0 disables the timer.
      */
     public CompletableFuture<Receipt> deadManTimer(
             final CommandOrigin origin, final long timeoutNs, final boolean withSubAccounts) {
-        final Command.Header header = sender.header(origin, Access.CANCEL, 1);
+        final Command.Header header = sender.header(origin, Access.CANCEL, 0);
         return withSubAccounts
                 ? send(Command.firmDeadManTimer(header, timeoutNs), RejectTable::ofFirm)
                 : send(Command.deadManTimer(header, timeoutNs));

@@ -7,12 +7,14 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -20,6 +22,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
+
+    /** Returns the account that the command acts for. */
+    long account() {
+        return buffer.getLong(
+                MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.accountEncodingOffset(),
+                ByteOrder.LITTLE_ENDIAN);
+    }
 
     /** The header of every command, with the cluster time after which it must have no effect. */
     record Header(CommandOrigin origin, long validUntilNs, CommandIdentity identity) {

@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,6 +39,7 @@ public final class CommandSender {
 
     private final ClusterClient client;
     private final Admission admission;
+    private final RiskReserve reserve;
     private final long timeoutNs;
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
@@ -52,12 +55,14 @@ public final class CommandSender {
     public CommandSender(
             final ClusterClient client,
             final Admission admission,
+            final RiskReserve reserve,
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
             final MinNotionalRule minNotional) {
         this.client = client;
         this.admission = admission;
+        this.reserve = reserve;
         this.minNotional = minNotional;
         this.roundTrips = roundTrips;
         this.leaderTimeoutNs = leaderTimeout.toNanos();
@@ -112,7 +117,7 @@ public final class CommandSender {
             return CompletableFuture.failedFuture(noLeader());
         }
         final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
-        if (!client.submit(command.buffer(), 0, command.length(), timeoutNs, outcome)) {
+        if (!offer(command.account(), command.buffer(), 0, command.length(), timeoutNs, outcome)) {
             outcome.future.completeExceptionally(overloaded());
         }
         return outcome.future;
@@ -129,6 +134,9 @@ public final class CommandSender {
         }
         if (isWithoutLeader()) {
             return CompletableFuture.failedFuture(noLeader());
+        }
+        if (reserve.isNeededFor(1)) {
+            return CompletableFuture.failedFuture(overloaded());
         }
         final Command test = Command.test(header, command);
         return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
@@ -170,7 +178,10 @@ public final class CommandSender {
                 buffer.putBytes(offset, command.buffer(), 0, command.length());
                 offset += command.length();
             }
-            failure = client.submitBatch(buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
+            final boolean reducesRisk =
+                    commands.stream().allMatch(command -> RiskReduction.appliesTo(command.buffer(), 0));
+            final long account = commands.get(0).account();
+            failure = offerAll(account, reducesRisk, buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
         }
         if (failure != null) {
             futures.forEach(future -> future.completeExceptionally(failure));
@@ -182,7 +193,8 @@ public final class CommandSender {
      * Sends pre-encoded commands. Does not allocate for a single command.
      *
      * @param commands contiguous commands, each starting with its message header.
-     * @param orders the number of orders to charge to the rate limit.
+     * @param orders the number of commands that place or change orders, which are charged to the rate limit. A batch
+     *     without any reduces risk.
      * @param validUntilNs the latest expiry among the commands, in cluster time.
      * @param listeners the first {@code count} elements receive the outcomes.
      * @return null if the commands were submitted, otherwise the reason why none was.
@@ -196,16 +208,76 @@ public final class CommandSender {
             final long validUntilNs,
             final CommandListener[] listeners,
             final int count) {
-        final Admission.Refusal refusal = admission.tryAdmit(caller, orders);
+        final boolean reducesRisk = count == 1 ? RiskReduction.appliesTo(commands, offset) : orders == 0;
+        final Admission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
         if (refusal != null) {
             return refusal;
         }
         final long leftNs = validUntilNs - client.clusterTimeNs();
         final long lifeNs = Math.max(MIN_TIMEOUT_NS, Math.min(MAX_TIMEOUT_NS, leftNs));
         final boolean isSent = count == 1
-                ? client.submit(commands, offset, length, lifeNs, listeners[0])
-                : client.submitBatch(commands, offset, length, lifeNs, Arrays.copyOf(listeners, count));
+                ? offer(caller.account(), commands, offset, length, lifeNs, listeners[0])
+                : offerAll(
+                        caller.account(),
+                        reducesRisk,
+                        commands,
+                        offset,
+                        length,
+                        lifeNs,
+                        Arrays.copyOf(listeners, count));
         return isSent ? null : Admission.Refusal.OVERLOADED;
+    }
+
+    /** Hands a command to the cluster client. Returns false if the window has no room for it. */
+    private boolean offer(
+            final long account,
+            final DirectBuffer command,
+            final int offset,
+            final int length,
+            final long lifeNs,
+            final CommandListener listener) {
+        if (!reserve.isNeededFor(1)) {
+            return client.submit(command, offset, length, lifeNs, listener);
+        }
+        return RiskReduction.appliesTo(command, offset)
+                && offerReserved(
+                        account,
+                        new CommandListener[] {listener},
+                        reserved -> client.submit(command, offset, length, lifeNs, reserved[0]));
+    }
+
+    /** Hands a batch to the cluster client. Returns false if the window has no room for all of it. */
+    private boolean offerAll(
+            final long account,
+            final boolean reducesRisk,
+            final DirectBuffer commands,
+            final int offset,
+            final int length,
+            final long lifeNs,
+            final CommandListener[] listeners) {
+        if (!reserve.isNeededFor(listeners.length)) {
+            return client.submitBatch(commands, offset, length, lifeNs, listeners);
+        }
+        return reducesRisk
+                && offerReserved(
+                        account, listeners, reserved -> client.submitBatch(commands, offset, length, lifeNs, reserved));
+    }
+
+    private boolean offerReserved(
+            final long account, final CommandListener[] listeners, final Predicate<CommandListener[]> submit) {
+        final Runnable release = reserve.tryTake(account, listeners.length);
+        if (release == null) {
+            return false;
+        }
+        final CommandListener[] reserved = new CommandListener[listeners.length];
+        Arrays.setAll(reserved, i -> new ReservedListener(listeners[i], release));
+        if (submit.test(reserved)) {
+            return true;
+        }
+        for (int i = 0; i < listeners.length; i++) {
+            release.run();
+        }
+        return false;
     }
 
     /** Returns the estimated cluster time, in ns. */

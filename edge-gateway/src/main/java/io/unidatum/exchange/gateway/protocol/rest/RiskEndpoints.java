@@ -123,7 +123,7 @@ record RiskEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> killSwitch(final ApiRequest request) {
-        final CommandOrigin origin = request.origin(Access.TRADE);
+        final CommandOrigin origin = request.origin(Access.CANCEL);
         final String reason = AccountRequests.killReason(request.hasBody() ? request.json() : Json.object());
         return core.commands().killSwitch(origin, reason).thenCompose(receipt -> core.account(
                         origin.account(), receipt.sequence(), AccountFacts::openOrderCount)

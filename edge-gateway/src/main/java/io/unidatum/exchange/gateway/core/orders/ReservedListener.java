@@ -1,0 +1,26 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.CommandFailure;
+import io.unidatum.exchange.client.CommandListener;
+import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+
+/** The listener of a command in the {@link RiskReserve}. It gives the slot back when the command ends. */
+record ReservedListener(CommandListener listener, Runnable release) implements CommandListener {
+    @Override
+    public CommandIdentity identity() {
+        return listener.identity();
+    }
+
+    @Override
+    public void onOutcome(final CommandOutcomeDecoder outcome) {
+        release.run();
+        listener.onOutcome(outcome);
+    }
+
+    @Override
+    public void onFailure(final CommandFailure failure) {
+        release.run();
+        listener.onFailure(failure);
+    }
+}
