@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  Sessions of the binary gateway: logon, keeping alive, rejects, and an account's private events. Schema id 5, little-endian.
+  Sessions of the binary gateway: logon, keeping alive, rejects, an account's private events, and queries. Schema id 5,
+  little-endian.
 
   On the wire every message stands behind the FIX Simple Open Framing Header: 4 bytes message length (big-endian, these 6
   bytes included) and 2 bytes encoding type (big-endian, 0xEB50: SBE 1.0, little-endian). Commands and their outcomes are
@@ -10,7 +11,7 @@
   Fields are only ever added at the end of a block.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.session" id="5" version="2" semanticVersion="1.2"
+                   package="io.unidatum.exchange.sbe.session" id="5" version="3" semanticVersion="1.3"
                    description="Sessions of the binary gateway" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -39,6 +40,7 @@
             <validValue name="IN_DOUBT" description="It was sent and not answered in time: it may have had its effect. Sent
                 again under its request id before its validUntil it gives its true outcome">108</validValue>
             <validValue name="MALFORMED_BATCH" description="A batch's messages are not as many, or not of the kinds, that it may have">109</validValue>
+            <validValue name="READ_NOT_PERMITTED" sinceVersion="3" description="Of a query: the API key may not read">110</validValue>
         </enum>
         <enum name="LogoutReason" encodingType="uint16" description="Why a session ends. Codes are stable.">
             <validValue name="CLIENT" description="The client logs out: a logical connection's orders are cancelled at once">1</validValue>
@@ -100,6 +102,8 @@
         <field name="time" id="1" type="int64" description="Gateway: the cluster's time as it estimates it, ns; client: 0"/>
         <field name="eventsThrough" id="2" type="int64"
                description="Gateway: the account's events up to this sequence have been sent; 0 if it gets none. Client: 0"/>
+        <field name="stale" id="3" type="BooleanType" sinceVersion="3" description="Gateway: TRUE if it has lost the cluster or its
+            events are late; it sends a heartbeat at once when this changes. Client: FALSE"/>
     </sbe:message>
     <sbe:message name="Logout" id="5" description="Either side: the connection ends">
         <field name="reason" id="1" type="LogoutReason"/>
@@ -123,6 +127,8 @@
     <sbe:message name="EventsStart" id="10" description="First message of the stream; again if the gateway had to start over">
         <field name="sequence" id="1" type="int64" description="RESUMED: eventsAfter; SNAPSHOT: that it is as of"/>
         <field name="kind" id="2" type="StreamKind"/>
+        <field name="fillsMissingAfter" id="3" type="int64" sinceVersion="3" description="SNAPSHOT: fills after this sequence, and
+            before the snapshot, could not be delivered. 0: none is missing"/>
     </sbe:message>
     <sbe:message name="EventsThrough" id="11" description="All of the account's events up to this sequence have been sent: what to
         log on with as eventsAfter. Ends a snapshot, a replay, and the events of each command or part of a large one.">
@@ -149,6 +155,19 @@
         <field name="status" id="17" type="OrderStatus"/>
         <field name="cancelReason" id="18" type="CancelReason" description="Null unless cancelled or expired"/>
         <field name="clientOrderId" id="19" type="clientOrderId"/>
+        <field name="publicId" id="20" type="int64" sinceVersion="3" description="Its id in the complete level 3 feed; 0 if none"/>
+        <field name="displayQuantity" id="21" type="int64" sinceVersion="3" description="Of an iceberg; 0 otherwise"/>
+        <field name="expireTime" id="22" type="int64" sinceVersion="3" description="Cluster time, ns; 0 if it does not expire"/>
+        <field name="quoteAmount" id="23" type="int64" sinceVersion="3" description="Of a market buy by amount; 0 otherwise"/>
+        <field name="trailingOffset" id="24" type="int64" sinceVersion="3" description="Of a trailing stop by amount; 0 otherwise"/>
+        <field name="triggeredTime" id="25" type="int64" sinceVersion="3" description="Cluster time, ns; 0 if not triggered, or unknown"/>
+        <field name="linkedOrderId" id="26" type="uint64" sinceVersion="3" description="The other leg of an OCO pair; 0 if none"/>
+        <field name="listId" id="27" type="uint64" sinceVersion="3" description="The id of its list's first order; 0 if none"/>
+        <field name="trailingRate" id="28" type="int32" sinceVersion="3" description="Of a trailing stop by rate; 0 otherwise"/>
+        <field name="listType" id="29" type="ListType" sinceVersion="3" description="Null unless it is in a list"/>
+        <field name="selfTradePrevention" id="30" type="SelfTradePrevention" sinceVersion="3"/>
+        <field name="waitingForTrigger" id="31" type="BooleanType" sinceVersion="3" description="TRUE: open, and not triggered yet"/>
+        <field name="clientListId" id="32" type="clientOrderId" sinceVersion="3"/>
     </sbe:message>
     <sbe:message name="Fill" id="13" description="A fill; the order's OrderUpdate follows">
         <field name="sequence" id="1" type="int64"/>
@@ -163,6 +182,8 @@
         <field name="side" id="10" type="Side"/>
         <field name="role" id="11" type="FillRole"/>
         <field name="clientOrderId" id="12" type="clientOrderId"/>
+        <field name="publicId" id="13" type="int64" sinceVersion="3" description="Of the resting order in the complete level 3 feed;
+            0 if it did not rest, or the fill comes from the ledger"/>
     </sbe:message>
     <sbe:message name="BalanceUpdate" id="14" description="A balance as it is after the event">
         <field name="sequence" id="1" type="int64"/>
@@ -191,5 +212,61 @@
         <field name="freezeNs" id="4" type="int64"/>
         <field name="frozenUntil" id="5" type="int64" description="0: it has not fired. Else cluster time, ns; 2^63 - 1: until it is set again"/>
         <field name="instrumentId" id="6" type="uint32"/>
+    </sbe:message>
+    <sbe:message name="DeadManUpdate" id="18" sinceVersion="3" description="The dead-man timer was set or switched off, or has
+        fired: then the cancels follow. A snapshot has it if it is on. Sent only if the header of the Logon had version 3 or later">
+        <field name="sequence" id="1" type="int64"/>
+        <field name="timeoutNs" id="2" type="int64" description="0: off"/>
+        <field name="deadline" id="3" type="int64" description="Cluster time at which it fires, ns; 0: off"/>
+        <field name="fired" id="4" type="BooleanType" description="TRUE: it has just run out, and is off now"/>
+        <field name="firm" id="5" type="BooleanType" description="TRUE: it also cancels the orders of sub-accounts"/>
+    </sbe:message>
+
+    <!-- 60 to 69: queries. A gateway takes them if the header of its LogonAccepted has version 3 or later. -->
+    <sbe:message name="ReferenceDataQuery" id="60" sinceVersion="3" description="Client: asks for an AssetDefinition of every
+        asset, then a MarketDefinition of every market">
+        <field name="requestIdHigh" id="1" type="int64" description="Labels the QueryResult or Reject"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+        <field name="subscribe" id="3" type="BooleanType" description="TRUE: from then on, the MarketDefinition of a new or changed
+            market is sent without a QueryResult, after the AssetDefinitions of its two assets"/>
+    </sbe:message>
+    <sbe:message name="OrderQuery" id="61" sinceVersion="3" description="Client: asks for the OrderUpdate of one order, open or
+        closed. With neither id, it asks for all open orders">
+        <field name="requestIdHigh" id="1" type="int64" description="Labels the QueryResult or Reject"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+        <field name="orderId" id="3" type="uint64" description="0: by clientOrderId"/>
+        <field name="clientOrderId" id="4" type="clientOrderId" description="The newest order with this id"/>
+    </sbe:message>
+    <sbe:message name="BalanceQuery" id="62" sinceVersion="3" description="Client: asks for a BalanceUpdate of each balance">
+        <field name="requestIdHigh" id="1" type="int64" description="Labels the QueryResult or Reject"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="QueryResult" id="63" sinceVersion="3" description="Gateway: the next `count` frames are the result of a
+        query, with no other frame between them. They are not events">
+        <field name="requestIdHigh" id="1" type="int64"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+        <field name="sequence" id="3" type="int64" description="The result reflects at least the events up to this one"/>
+        <field name="count" id="4" type="uint32" description="0: there is no such order, or nothing to list"/>
+    </sbe:message>
+    <sbe:message name="AssetDefinition" id="64" sinceVersion="3" description="Gateway. The amounts of every asset have 8 decimals">
+        <field name="assetId" id="1" type="uint16"/>
+        <field name="name" id="2" type="assetName"/>
+    </sbe:message>
+    <sbe:message name="MarketDefinition" id="65" sinceVersion="3" description="Gateway: a market's rules and status">
+        <field name="tickSize" id="1" type="int64"/>
+        <field name="lotSize" id="2" type="int64" description="Also the smallest quantity"/>
+        <field name="maxOrderQuantity" id="3" type="int64"/>
+        <field name="minNotional" id="4" type="int64" description="The smallest value of an order, in the quote asset"/>
+        <field name="statusUntil" id="5" type="int64" description="Cluster time at which the status ends by itself, ns; 0: never"/>
+        <field name="haltDurationNs" id="6" type="int64" description="Of a halt by the collar; 0: until an operator ends it"/>
+        <field name="auctionDurationNs" id="7" type="int64" description="Of the auction after such a halt; 0: none"/>
+        <field name="instrumentId" id="8" type="uint32"/>
+        <field name="protectionBand" id="9" type="int32" description="Of market orders, in parts per million"/>
+        <field name="collar" id="10" type="int32" description="Distance from the last price at which trading halts, in parts per
+            million; 0: none"/>
+        <field name="baseAssetId" id="11" type="uint16"/>
+        <field name="quoteAssetId" id="12" type="uint16"/>
+        <field name="status" id="13" type="InstrumentStatus"/>
+        <field name="symbol" id="14" type="symbolName"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -102,7 +102,11 @@ final class MessageEncoder {
     }
 
     int heartbeat(final long time, final long eventsThrough) {
-        heartbeat.wrapAndApplyHeader(buffer, MESSAGE, header).time(time).eventsThrough(eventsThrough);
+        heartbeat
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .time(time)
+                .eventsThrough(eventsThrough)
+                .stale(BooleanType.FALSE);
         return framed(heartbeat.encodedLength());
     }
 
@@ -216,7 +220,10 @@ final class MessageEncoder {
 
     /** Encodes the start of a private event stream. */
     int start(final StreamKind kind, final long sequence) {
-        start.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence).kind(kind);
+        start.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .kind(kind)
+                .fillsMissingAfter(0);
         return framed(start.encodedLength());
     }
 

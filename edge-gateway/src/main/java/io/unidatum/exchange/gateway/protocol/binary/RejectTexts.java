@@ -35,6 +35,7 @@ final class RejectTexts {
             case WINDOW_FULL -> "maxInFlight commands are in flight: wait for outcomes";
             case RATE_LIMITED -> "too many commands in this second: slow down";
             case TRADE_NOT_PERMITTED -> "the API key may not trade";
+            case READ_NOT_PERMITTED -> "the API key may not read";
             case UNAVAILABLE -> "not sent: the cluster has no leader";
             case OVERLOADED -> "not sent: too much is in flight to the cluster";
             case IN_DOUBT -> "sent, but not answered in time: send it again to find out";
