@@ -7,6 +7,8 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.FlowControl;
+import io.aeron.driver.MaxMulticastFlowControl;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.node.election.ClusterTime;
@@ -22,6 +24,7 @@ import io.unidatum.exchange.node.service.SessionAuthenticator;
 import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.function.BooleanSupplier;
@@ -66,7 +69,7 @@ final class ComponentContexts {
                         LogInvitation.endpoint(channel, status, context).mutedWhile(() -> isMuted))
                 .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
                         new LogReceiver(channel, dispatcher, status, context).onLogData(onLogData))
-                .multicastFlowControlSupplier((channel, streamId, registrationId) -> new LogFlowControl())
+                .multicastFlowControlSupplier((channel, streamId, registrationId) -> flowControl(streamId))
                 .errorHandler(errors.of("media-driver"));
     }
 
@@ -146,6 +149,11 @@ final class ComponentContexts {
                 .idleStrategySupplier(() -> idleStrategy)
                 .threadFactory(errors.threads("service"))
                 .errorHandler(errors.of("service"));
+    }
+
+    /** Live frames follow the fastest reader, so that a slow gateway does not delay the others. */
+    private static FlowControl flowControl(final int streamId) {
+        return streamId == LiveFrameLayout.STREAM_ID ? new MaxMulticastFlowControl() : new LogFlowControl();
     }
 
     private String clusterMembers() {

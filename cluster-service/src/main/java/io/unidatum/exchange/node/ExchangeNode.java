@@ -33,6 +33,7 @@ import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.runtime.JsonResponse;
@@ -324,6 +325,8 @@ public final class ExchangeNode implements AutoCloseable {
                 this::onFailure,
                 positions,
                 new JournalFlush(archive),
+                LiveFrameLayout.publicationChannel(ctx.endpoints()),
+                ctx.clock::time,
                 ctx.journalAwaitTimeoutNs));
         consensusModule = threads.launch(leaderChange.prepare(consensus));
         consensusModule.thenAccept(leaderChange::onStarted).whenComplete((module, failure) -> {

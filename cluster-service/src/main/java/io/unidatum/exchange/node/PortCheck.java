@@ -22,7 +22,8 @@ final class PortCheck {
                 endpoints.consensus(),
                 endpoints.log(),
                 endpoints.catchup(),
-                endpoints.replication());
+                endpoints.replication(),
+                endpoints.liveFrames());
         for (final String address : addresses) {
             final int colon = address.lastIndexOf(':');
             final String host = address.substring(0, colon);

@@ -109,7 +109,7 @@ final class TestJournal implements JournalSource {
 
         @Override
         public JournalReaderStatus status() {
-            return new JournalReaderStatus(fault == null, fault == null, List.of(0), point, 0, 0, fault, "");
+            return new JournalReaderStatus(fault == null, fault == null, false, List.of(0), point, 0, 0, fault, "");
         }
 
         @Override

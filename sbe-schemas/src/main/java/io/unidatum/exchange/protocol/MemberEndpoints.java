@@ -82,6 +82,16 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
         return endpoint(6);
     }
 
+    /** The endpoint at which readers subscribe to the member's live frames, as HOST:PORT. */
+    public String liveFrames() {
+        return host + ":" + liveFramesPort();
+    }
+
+    /** UDP port of the live frames. */
+    public int liveFramesPort() {
+        return firstPort + 7;
+    }
+
     /** Port of the node's HTTP status. */
     public int statusPort() {
         return firstPort + 6;

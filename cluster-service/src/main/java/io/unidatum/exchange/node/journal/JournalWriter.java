@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * <p>After a restart, the state machine replays old commands. While the recording already covers its output, each frame
  * is compared with the recorded one and skipped. On a mismatch, the recording is truncated after the last matching
  * frame, unless the divergence callback throws. Past the end of the recording, frames are published for the archive to
- * record. Any failure to record other than temporary back pressure throws, and the node must then stop.
+ * record. Any failure to record other than temporary back pressure throws, and the node must then stop. Each frame
+ * also goes to the {@link LivePublisher}.
  *
  * <p>Confined to the service's thread.
  */
@@ -31,6 +32,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
 
     private final JournalRecording recording;
     private final JournalFlush flush;
+    private final LivePublisher readers;
     private final IdleStrategy idleStrategy;
     private final long awaitTimeoutNs;
     private final Runnable onDivergence;
@@ -51,11 +53,13 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
     public JournalWriter(
             final JournalRecording recording,
             final JournalFlush flush,
+            final LivePublisher readers,
             final IdleStrategy idleStrategy,
             final long awaitTimeoutNs,
             final Runnable onDivergence) {
         this.recording = recording;
         this.flush = flush;
+        this.readers = readers;
         this.idleStrategy = idleStrategy;
         this.awaitTimeoutNs = awaitTimeoutNs;
         this.onDivergence = onDivergence;
@@ -114,6 +118,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         if (publication != null) {
             publish(buffer, offset, length, positionAfter);
         }
+        readers.onFrame(buffer, offset, length, position, positionAfter);
         sequence = firstSequence + count - 1;
         position = positionAfter;
         chainHash = chainHashAfter;
@@ -166,6 +171,11 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
         return 0;
     }
 
+    /** Tells the readers of live frames where the journal ends, if that is due. Returns 1 if it has done so. */
+    public int announceEnd(final long nowNs) {
+        return readers.announce(position, nowNs);
+    }
+
     /** The position just after the last frame that the state machine has produced, in bytes. */
     public long position() {
         return position;
@@ -183,7 +193,7 @@ public final class JournalWriter implements JournalSink, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(tail, publication, recording);
+        CloseHelper.quietCloseAll(tail, publication, recording, readers);
     }
 
     private boolean followsGap(final DirectBuffer buffer, final int offset) {

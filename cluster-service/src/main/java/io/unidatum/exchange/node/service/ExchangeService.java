@@ -15,7 +15,9 @@ import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
+import io.unidatum.exchange.node.journal.LivePublisher;
 import io.unidatum.exchange.node.snapshot.BackgroundSnapshot;
+import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
@@ -94,6 +96,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     new JournalRecording(
                             cluster.context().archiveContext(), cluster.idleStrategy(), ctx.journalAwaitTimeoutNs()),
                     ctx.journalFlush(),
+                    new LivePublisher(
+                            cluster.aeron().addExclusivePublication(ctx.liveChannel(), LiveFrameLayout.STREAM_ID),
+                            () -> cluster.role() == Cluster.Role.LEADER,
+                            ctx.clock()),
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs(),
                     this::onJournalDivergence);
@@ -302,7 +308,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     public int doBackgroundWork(final long nowNs) {
         checkNotFailed();
         try {
-            final int workCount = journal.doWork(nowNs) + pollQueries();
+            final int workCount = journal.doWork(nowNs) + journal.announceEnd(nowNs) + pollQueries();
             if (nowNs - nextFactsNs >= 0) {
                 nextFactsNs = nowNs + FACTS_INTERVAL_NS;
                 ctx.onFacts().accept(facts());

@@ -4,6 +4,7 @@ import io.unidatum.exchange.node.archive.PositionFile;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import java.util.function.Consumer;
+import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * The dependencies that the node provides to its service.
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
  * @param onFacts receives the service's status several times per second, on the service's thread.
  * @param onCapacity receives the capacity limits stored in a snapshot, before the remaining state is loaded.
  * @param onFailure receives a fatal error, on the service's thread.
+ * @param liveChannel the channel on which the service sends live frames.
  */
 public record ServiceContext(
         OperatorKeys operators,
@@ -22,4 +24,6 @@ public record ServiceContext(
         Consumer<Throwable> onFailure,
         PositionFile positions,
         JournalFlush journalFlush,
+        String liveChannel,
+        EpochNanoClock clock,
         long journalAwaitTimeoutNs) {}

@@ -14,8 +14,10 @@ import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.journal.JournalRecording;
 import io.unidatum.exchange.node.journal.JournalWriter;
+import io.unidatum.exchange.node.journal.LivePublisher;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import java.io.IOException;
@@ -98,6 +100,11 @@ final class JournalFixture implements AutoCloseable {
         writer = new JournalWriter(
                 new JournalRecording(archiveContext(), YieldingIdleStrategy.INSTANCE, TimeUnit.SECONDS.toNanos(20)),
                 new JournalFlush(archive),
+                new LivePublisher(
+                        aeron.addExclusivePublication(
+                                LiveFrameLayout.publicationChannel(member), LiveFrameLayout.STREAM_ID),
+                        () -> true,
+                        System::nanoTime),
                 YieldingIdleStrategy.INSTANCE,
                 TimeUnit.SECONDS.toNanos(20),
                 () -> {});

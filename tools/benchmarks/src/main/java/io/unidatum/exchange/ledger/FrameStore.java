@@ -126,7 +126,7 @@ public final class FrameStore implements JournalSource, JournalSink {
 
         @Override
         public JournalReaderStatus status() {
-            return new JournalReaderStatus(true, true, List.of(0), point, 0, 0, null, "");
+            return new JournalReaderStatus(true, true, false, List.of(0), point, 0, 0, null, "");
         }
 
         @Override

@@ -34,6 +34,7 @@ public final class PortCheck {
         for (int port = member.firstPort(); port < member.statusPort(); port++) {
             udp(member.host(), port, "CLUSTER_BASE_PORT");
         }
+        udp(member.host(), member.liveFramesPort(), "CLUSTER_BASE_PORT");
         return tcp(member.host(), member.statusPort(), "CLUSTER_BASE_PORT");
     }
 

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the exchange view: loads a state image, follows the journal from two members at once, and runs queries. All
+ * Owns the exchange view: loads a state image, follows the journal live from the leader, and runs queries. All
  * access to the view happens on this agent's thread.
  *
  * <p>If the journal has been trimmed past the view's position, the agent reloads from a newer image. If the histories
@@ -96,10 +96,11 @@ public final class ReadModelAgent implements Agent {
             final Supplier<CompletableFuture<Long>> journalEnd,
             final String publicKeyHex) {
         this.follower = new StateFollower(
-                new JournalAccess(members, aeronDirectoryName, replayHost),
-                FEEDS,
-                FaultPolicy.RELOAD_IF_TRIMMED,
-                new FollowedView());
+                        new JournalAccess(members, aeronDirectoryName, replayHost),
+                        FEEDS,
+                        FaultPolicy.RELOAD_IF_TRIMMED,
+                        new FollowedView())
+                .live();
         this.view = view;
         this.flow = new FlowControl(eventLoops);
         this.onLoaded = onLoaded;
@@ -220,6 +221,7 @@ public final class ReadModelAgent implements Agent {
             status = new ReadModelStatus(
                     !isPast,
                     now.connected(),
+                    now.live(),
                     now.memberIds(),
                     view.sequence(),
                     view.time(),

@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param ready true if it has caught up with the journal and serves queries.
  * @param connected true if it is following the journal of at least one live member.
+ * @param live true if the frames come live from the leader, rather than from replays.
  * @param sequence the sequence of the last event applied.
  * @param timeNs cluster time of that event, ns.
  * @param lagBytes the distance to the end of the recorded journal; -1 if it is unknown.
@@ -19,6 +20,7 @@ import java.util.List;
 public record ReadModelStatus(
         boolean ready,
         boolean connected,
+        boolean live,
         List<Integer> memberIds,
         long sequence,
         long timeNs,
@@ -29,13 +31,13 @@ public record ReadModelStatus(
         boolean historyLost) {
     /** Returns the status of a view that is not loaded. */
     static ReadModelStatus none(final long sequence, final long timeNs, final String problem) {
-        return new ReadModelStatus(false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
+        return new ReadModelStatus(false, false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
     }
 
     /** The status of a view whose reader has stopped. */
     static ReadModelStatus stopped(final long sequence, final long timeNs, final JournalFault fault) {
         final String problem = fault.kind() + ": " + fault.message();
         return new ReadModelStatus(
-                false, false, List.of(), sequence, timeNs, -1, problem, false, false, fault.isHistoryLost());
+                false, false, false, List.of(), sequence, timeNs, -1, problem, false, false, fault.isHistoryLost());
     }
 }

@@ -97,10 +97,21 @@ public record GatewayHealth(
             ReadModel readModel,
             HeapHealth heap) {}
 
-    /** The gateway's view of orders and balances, and the members whose journal it reads. */
+    /**
+     * The gateway's view of orders and balances.
+     *
+     * @param members the members whose archives it can replay.
+     * @param live whether it receives the journal live from the leader; null if an older gateway reports.
+     */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     public record ReadModel(
-            HealthStatus status, long sequence, long lagEvents, long lagBytes, List<Integer> members, String problem) {}
+            HealthStatus status,
+            long sequence,
+            long lagEvents,
+            long lagBytes,
+            List<Integer> members,
+            Boolean live,
+            String problem) {}
 
     /**
      * A consumer of the journal, represented by its best instance.

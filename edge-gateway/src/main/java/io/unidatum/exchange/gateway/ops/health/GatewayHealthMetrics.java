@@ -41,6 +41,7 @@ public final class GatewayHealthMetrics {
                         "Open WebSocket connections",
                         Gateway::websocketConnections)
                 .part(Gateway::readModel)
+                .gauge("exchange_gateway_journal_live", "1 if events come live from the leader", ReadModel::live)
                 .gauge("exchange_gateway_sequence", "Sequence of the last event in the read model", ReadModel::sequence)
                 .gauge(
                         "exchange_gateway_lag_events",

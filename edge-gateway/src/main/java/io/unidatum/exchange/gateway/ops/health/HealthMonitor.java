@@ -281,6 +281,7 @@ public final class HealthMonitor {
                 Math.max(0, written() - view.sequence()),
                 view.lagBytes(),
                 view.memberIds(),
+                view.live(),
                 view.problem().isEmpty() ? null : view.problem());
     }
 

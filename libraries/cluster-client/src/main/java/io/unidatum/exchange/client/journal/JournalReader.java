@@ -20,6 +20,10 @@ import org.slf4j.LoggerFactory;
  * sequence and chained hash, and stops with a {@link JournalFault} on a mismatch. It also stops if the leader's history
  * lacks events that were already read; see {@link HistoryCheck}.
  *
+ * <p>A reader that is configured as {@linkplain JournalReaderContext#live live} also receives each frame directly from
+ * the leader. While those frames suffice, it suspends its replays but keeps the archives' sessions, so that it can
+ * replay at once what an election or an overflow makes it miss.
+ *
  * <p>Call {@link #doWork()} from a single thread, or use an agent runner. {@link #status()} is thread safe.
  */
 public final class JournalReader implements Agent, AutoCloseable {
@@ -39,6 +43,10 @@ public final class JournalReader implements Agent, AutoCloseable {
     private final long[] retryAtNs;
     private final ExecutorService surveyThread = Daemons.pool("history-check", 1, 1);
     private final HistoryCheck history;
+    private final LiveSwitch liveSwitch = new LiveSwitch();
+    private final LiveFeed liveFeed;
+    private final List<LiveSubscription> liveSubscriptions = new ArrayList<>();
+    private boolean isLive;
     private Aeron aeron;
     private long nextAeronNs = System.nanoTime();
     private long nextStatusNs = nextAeronNs;
@@ -51,6 +59,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         ctx.conclude();
         this.ctx = ctx;
         this.merge = new JournalMerge(ctx.startAfter, ctx.handler);
+        this.liveFeed = new LiveFeed(ctx, merge, liveSwitch);
         this.rotation = new MemberRotation(ctx.members, MIN_RETRY_NS, MAX_RETRY_NS);
         this.feeds = new MemberFeed[Math.min(ctx.feeds, ctx.members.size())];
         this.retryAtNs = new long[feeds.length];
@@ -62,7 +71,8 @@ public final class JournalReader implements Agent, AutoCloseable {
                 merge.delivered(),
                 ctx.handler.storedPoint(),
                 nextAeronNs);
-        this.status = new JournalReaderStatus(false, false, List.of(), ctx.startAfter, 0, -1, null, "not started");
+        this.status =
+                new JournalReaderStatus(false, false, false, List.of(), ctx.startAfter, 0, -1, null, "not started");
     }
 
     /**
@@ -81,6 +91,9 @@ public final class JournalReader implements Agent, AutoCloseable {
         if (isAeronReady(nowNs)) {
             work += aeron.conductorAgentInvoker().invoke();
             // The call above closes the Aeron client if it has timed out after a long stall.
+            if (ctx.live && !aeron.isClosed()) {
+                work += pollLive(nowNs);
+            }
             for (int i = 0; i < feeds.length && fault == null && !aeron.isClosed(); i++) {
                 work += pollFeed(i, nowNs);
             }
@@ -174,6 +187,39 @@ public final class JournalReader implements Agent, AutoCloseable {
         LOG.warn("action=journal-reader-aeron", error);
     }
 
+    private int pollLive(final long nowNs) {
+        if (liveSubscriptions.isEmpty()) {
+            ctx.members.forEach(
+                    member -> liveSubscriptions.add(new LiveSubscription(aeron, member, ctx.replayHost, liveFeed)));
+        }
+        int work = 0;
+        for (int i = 0; i < liveSubscriptions.size(); i++) {
+            final LiveSubscription subscription = liveSubscriptions.get(i);
+            try {
+                work += liveFeed.poll(subscription, nowNs);
+            } catch (final JournalStopException ex) {
+                onStop(subscription.memberId(), ex);
+                return 1;
+            }
+        }
+        if (isLive != liveSwitch.isLive(merge.delivered().position(), highestRecordedPosition(), nowNs)) {
+            isLive = !isLive;
+            nextStatusNs = nowNs;
+            LOG.info("action=journal-source source={} from=\"{}\"", isLive ? "live" : "replay", merge.delivered());
+        }
+        return work;
+    }
+
+    private long highestRecordedPosition() {
+        long highest = Aeron.NULL_VALUE;
+        for (final MemberFeed feed : feeds) {
+            if (feed != null) {
+                highest = Math.max(highest, feed.recordedPosition());
+            }
+        }
+        return highest;
+    }
+
     private int pollFeed(final int index, final long nowNs) {
         final MemberFeed feed = feeds[index];
         if (feed == null) {
@@ -189,11 +235,12 @@ public final class JournalReader implements Agent, AutoCloseable {
         }
         final boolean wasFollowing = feed.isFollowing();
         feed.hold(isAnotherCatchingUp(feed));
+        feed.suspend(isLive);
         final int work;
         try {
             work = feed.poll(nowNs);
         } catch (final JournalStopException ex) {
-            onStop(feed, ex);
+            onStop(feed.member().memberId(), ex);
             return 1;
         }
         if (wasFollowing != feed.isFollowing()) {
@@ -250,8 +297,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         }
     }
 
-    private void onStop(final MemberFeed feed, final JournalStopException ex) {
-        final int memberId = feed.member().memberId();
+    private void onStop(final int memberId, final JournalStopException ex) {
         stop(new JournalFault(ex.kind(), memberId, "journal of member " + memberId + ": " + ex.getMessage()));
         if (ex.kind() == JournalFault.Kind.HANDLER && ex.getCause() instanceof RuntimeException cause) {
             throw cause;
@@ -267,6 +313,9 @@ public final class JournalReader implements Agent, AutoCloseable {
     }
 
     private void closeFeeds() {
+        liveSubscriptions.forEach(LiveSubscription::close);
+        liveSubscriptions.clear();
+        isLive = false;
         for (int i = 0; i < feeds.length; i++) {
             CloseHelper.quietClose(feeds[i]);
             feeds[i] = null;
@@ -302,6 +351,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         status = new JournalReaderStatus(
                 !following.isEmpty(),
                 fault == null && history.isConfirmed(following),
+                isLive,
                 List.copyOf(following),
                 merge.delivered().point(),
                 merge.lastFrameTime(),

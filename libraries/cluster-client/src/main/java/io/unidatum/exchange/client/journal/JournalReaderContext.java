@@ -25,6 +25,12 @@ public final class JournalReaderContext {
     /** Number of members to read from concurrently, 1 or 2. With two, a node failure causes no delay. */
     public int feeds = 1;
 
+    /** Whether to take frames live from the leader, and to replay only what it has not sent. */
+    public boolean live;
+
+    /** Learns the commit time of each live frame. */
+    public CommitListener commitListener = (lastSequence, commitTimeNs) -> {};
+
     /** A duty cycle reads frames from each feed until they hold this many events. One frame can hold hundreds. */
     public int eventLimit = 256;
 

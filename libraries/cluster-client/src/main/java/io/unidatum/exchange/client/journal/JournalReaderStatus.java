@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param connected true if at least one feed is being read and its archive is alive.
  * @param confirmed true if the last check found that the reader reads the leader's history.
+ * @param live true if the frames come live from the leader, and no replay is needed.
  * @param memberIds members that are being read from, empty if none.
  * @param lastFrameTime cluster time of the last frame delivered, ns; 0 if none.
  * @param lagBytes how far the reader is behind what its members have recorded, in bytes; -1 if not known.
@@ -16,6 +17,7 @@ import java.util.List;
 public record JournalReaderStatus(
         boolean connected,
         boolean confirmed,
+        boolean live,
         List<Integer> memberIds,
         JournalPoint point,
         long lastFrameTime,

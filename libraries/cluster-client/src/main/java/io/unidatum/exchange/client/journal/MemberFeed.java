@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Reads one member's journal: connects to its archive, locates the recording and start position, and follows a replay
- * from there. A feed never reconnects; once it is lost, {@link #problem()} gives the reason. Single-threaded and
- * non-blocking.
+ * from there. A feed never reconnects; once it is lost, {@link #problem()} gives the reason. While it is suspended, it
+ * replays nothing and only watches how far the member has recorded. Single-threaded and non-blocking.
  */
 final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private static final long BEHIND_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -34,6 +34,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         REPLAY_REQUESTED,
         PROBING,
         FOLLOWING,
+        SUSPENDED,
         LOST
     }
 
@@ -45,8 +46,9 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private final FrameReader probedFrame = new FrameReader();
     private final ControlledFragmentHandler frameHandler = this::onFrame;
     private final ControlledFragmentHandler probeHandler = this::onProbe;
-    private final ReplayStream stream;
+    private final Aeron aeron;
     private final ArchiveSession session;
+    private ReplayStream stream;
     private State state = State.CONNECTING;
     private long deadlineNs;
     private long retryNs;
@@ -65,6 +67,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     private long lastPollNs;
     private long nowNs;
     private boolean isHeld;
+    private boolean shouldSuspend;
+    private boolean hasFollowed;
     private boolean isTrimmed;
     private String problem = "";
     private JournalStopException stop;
@@ -77,6 +81,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             final long nowNs) {
         this.ctx = ctx;
         this.member = member;
+        this.aeron = aeron;
         this.merge = merge;
         this.nowNs = nowNs;
         this.stream = new ReplayStream(aeron, ctx.replayHost);
@@ -88,8 +93,9 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         return member;
     }
 
+    /** Whether the feed's first replay has arrived, and the feed has not been lost since. */
     boolean isFollowing() {
-        return state == State.FOLLOWING && image != null;
+        return hasFollowed && state != State.LOST;
     }
 
     boolean isLost() {
@@ -99,7 +105,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     /** Whether the feed has a large backlog, or is connected but has not started its replay yet. */
     boolean isCatchingUp() {
         return switch (state) {
-            case CONNECTING, BEHIND, LOST -> false;
+            case CONNECTING, BEHIND, SUSPENDED, LOST -> false;
             case FOLLOWING -> recordedPosition - merge.delivered().position() > CATCH_UP_LENGTH;
             default -> true;
         };
@@ -108,6 +114,11 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     /** Delays the start of reading after connecting, while another feed is catching up. */
     void hold(final boolean shouldWait) {
         isHeld = shouldWait;
+    }
+
+    /** Ends the replay while live frames make it unnecessary, and then starts another from the reader's position. */
+    void suspend(final boolean isUnnecessary) {
+        shouldSuspend = isUnnecessary;
     }
 
     /** Whether the feed was lost because the recording begins after the start point. */
@@ -145,7 +156,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         if (stop != null) {
             throw stop;
         }
-        if (state != State.FOLLOWING && state != State.LOST && nowNs - deadlineNs > 0) {
+        if (state != State.FOLLOWING && state != State.SUSPENDED && state != State.LOST && nowNs - deadlineNs > 0) {
             lose(problem.isEmpty() ? "no response from the archive at " + member.archiveControl() : problem);
         }
         return work;
@@ -175,7 +186,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             case LISTING -> onListed();
             case SIZING -> onRecordedPosition(code, relevantId, message);
             case REPLAY_REQUESTED -> onReplayResponse(code, relevantId, message);
-            case FOLLOWING -> {
+            case FOLLOWING, SUSPENDED -> {
                 lastResponseNs = nowNs;
                 if (code == ControlResponseCode.OK) {
                     recordedPosition = relevantId;
@@ -187,15 +198,21 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
 
     @Override
     public void close() {
-        if (replaySessionId != Aeron.NULL_VALUE) {
-            try {
-                session.stopReplay(replaySessionId);
-            } catch (final RuntimeException ignored) {
-                // The replay ended when the archive connection closed, so there is nothing to stop.
-                replaySessionId = Aeron.NULL_VALUE;
-            }
-        }
+        stopReplay();
         CloseHelper.quietCloseAll(stream, session);
+    }
+
+    private void stopReplay() {
+        final long stopped = replaySessionId;
+        replaySessionId = Aeron.NULL_VALUE;
+        try {
+            if (stopped != Aeron.NULL_VALUE) {
+                session.stopReplay(stopped);
+            }
+        } catch (final RuntimeException ignored) {
+            // The replay ended when the archive connection closed, so there is nothing to stop.
+            return;
+        }
     }
 
     private int step() {
@@ -219,6 +236,8 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             case SIZING:
                 if (correlationId == Aeron.NULL_VALUE) {
                     correlationId = session.requestRecordedPosition(recordingId);
+                    // Count the request as work, which wakes the driver's thread to send it.
+                    return correlationId == Aeron.NULL_VALUE ? 0 : 1;
                 }
                 return 0;
             case BEHIND:
@@ -234,7 +253,9 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             case PROBING:
                 return probe();
             case FOLLOWING:
-                return follow();
+                return shouldSuspend && image != null ? onSuspended() : follow();
+            case SUSPENDED:
+                return watch();
             default:
                 return 0;
         }
@@ -363,6 +384,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
             }
             problem = "";
             invalidPositions = 0;
+            hasFollowed = true;
         }
         polledEvents = 0;
         final int work = image.controlledPoll(frameHandler, ctx.eventLimit);
@@ -372,6 +394,26 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         }
         checkLiveness();
         return work;
+    }
+
+    private int onSuspended() {
+        stopReplay();
+        // The driver keeps an image until it has been read to its end, or its subscription is closed.
+        stream.close();
+        stream = new ReplayStream(aeron, ctx.replayHost);
+        image = null;
+        state = State.SUSPENDED;
+        return 1;
+    }
+
+    private int watch() {
+        if (shouldSuspend) {
+            checkLiveness();
+            return 0;
+        }
+        begin.set(merge.delivered());
+        enter(State.SIZING);
+        return step();
     }
 
     /** Requests the recorded position periodically, as a liveness check that also works while the journal is idle. */

@@ -27,6 +27,7 @@ public final class StateFollower implements Agent, AutoCloseable {
     private final FaultPolicy policy;
     private final FollowedState state;
     private long nextLoadNs = System.nanoTime();
+    private boolean isLive;
     private boolean isStopped;
     private volatile JournalReader reader;
     private volatile JournalReaderStatus statusWithoutReader = disconnected(JournalPoint.START, null, LOADING);
@@ -42,6 +43,12 @@ public final class StateFollower implements Agent, AutoCloseable {
         this.feeds = feeds;
         this.policy = policy;
         this.state = state;
+    }
+
+    /** Takes frames live from the leader; see {@link JournalReaderContext#live}. Call before the first duty cycle. */
+    public StateFollower live() {
+        isLive = true;
+        return this;
     }
 
     @Override
@@ -103,6 +110,7 @@ public final class StateFollower implements Agent, AutoCloseable {
             final JournalPoint start = state.onLoaded(snapshot);
             final JournalReaderContext ctx = journal.readerContext(start, state.journalHandler());
             ctx.feeds = feeds;
+            ctx.live = isLive;
             ctx.awaitsAbsentMembers = false;
             reader = new JournalReader(ctx);
         } catch (final RuntimeException ex) {
@@ -144,6 +152,6 @@ public final class StateFollower implements Agent, AutoCloseable {
 
     private static JournalReaderStatus disconnected(
             final JournalPoint point, final JournalFault fault, final String problem) {
-        return new JournalReaderStatus(false, false, List.of(), point, 0, -1, fault, problem);
+        return new JournalReaderStatus(false, false, false, List.of(), point, 0, -1, fault, problem);
     }
 }

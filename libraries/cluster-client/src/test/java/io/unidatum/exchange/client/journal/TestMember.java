@@ -14,6 +14,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.unidatum.exchange.node.TestFolders;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -38,6 +40,7 @@ final class TestMember implements AutoCloseable {
     private volatile boolean isFrozen;
     private volatile boolean isEnded;
     private ExclusivePublication journal;
+    private ExclusivePublication live;
     private int recordedCounterId;
 
     TestMember(final MemberEndpoints endpoints) throws IOException {
@@ -92,6 +95,30 @@ final class TestMember implements AutoCloseable {
         if (journal.position() != frames.point().position()) {
             throw new AssertionError("journal at " + journal.position() + ", frames at " + frames.point());
         }
+    }
+
+    /** Sends the last frame as a leader would. A reader must have received an announcement. */
+    void sendLive(final long previousPosition, final TestFrames frames) {
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[LiveFrameLayout.HEADER_LENGTH + frames.length()]);
+        LiveFrameLayout.encodeHeader(message, previousPosition, frames.point().position(), 0);
+        message.putBytes(LiveFrameLayout.HEADER_LENGTH, frames.buffer(), 0, frames.length());
+        offer(live, message, 0, message.capacity());
+    }
+
+    /** Announces the journal's end as an idle leader would, if a reader is connected. */
+    void announce(final long position) {
+        if (live == null) {
+            live = aeron.addExclusivePublication(
+                    LiveFrameLayout.publicationChannel(endpoints), LiveFrameLayout.STREAM_ID);
+        }
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[LiveFrameLayout.HEADER_LENGTH]);
+        LiveFrameLayout.encodeHeader(message, position, position, 0);
+        live.offer(message);
+    }
+
+    /** The number of replays in progress. */
+    long replays() {
+        return archive.context().replaySessionCounter().get();
     }
 
     /** Waits until everything that was appended is recorded. */
