@@ -103,6 +103,9 @@
         <choice name="keepOnDisconnect" description="Cancel-on-disconnect leaves it open; needs encoding version 9">6</choice>
         <choice name="interrupted" description="Triggered, then stopped by the price collar; only in snapshots">7</choice>
         <choice name="standby" description="A triggered stop-loss that stays out of the order book; only in snapshots">8</choice>
+        <choice name="reportLevels" description="Of a mass quote: report each level's result and order id; needs encoding version 11">9</choice>
+        <choice name="skipCrossing" description="Of a mass quote: skip levels that would trade, and withdraw the old quotes even if
+            the new ones are refused. Implies postOnly and reportLevels; needs encoding version 11">10</choice>
     </set>
     <enum name="OrderStatus" encodingType="uint8">
         <validValue name="NEW">1</validValue>

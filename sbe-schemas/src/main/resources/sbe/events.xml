@@ -112,7 +112,9 @@
         <field name="role" id="3" type="Role"/>
         <field name="enabled" id="4" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="EncodingVersionChanged" id="18" description="Frames after this one are written in this version">
+    <sbe:message name="EncodingVersionChanged" id="18" description="Frames after this one are written in this version. When
+        the version first reaches 11, the resting orders of each instrument get the public ids 1, 2, 3 and so on: bids, then asks,
+        each in price-time priority">
         <field name="origin" id="1" type="origin"/>
         <field name="encodingVersion" id="2" type="uint16"/>
     </sbe:message>

@@ -134,6 +134,12 @@
             <validValue name="CONNECTION_CAPACITY" sinceVersion="8">506</validValue>
             <validValue name="WITHDRAWAL_CAPACITY" sinceVersion="8">507</validValue>
         </enum>
+        <enum name="QuoteResult" encodingType="uint8" description="What became of one level of a mass quote">
+            <validValue name="PLACED" description="It is a new order">1</validValue>
+            <validValue name="KEPT" description="The quote at its price stays, with the level's quantity">2</validValue>
+            <validValue name="SKIPPED" description="It would have traded, and was not placed">3</validValue>
+            <validValue name="REFUSED" description="It was not placed, for the reason in the field refusal">4</validValue>
+        </enum>
     </types>
 
     <!-- 1 to 9: the cluster itself -->
@@ -190,7 +196,7 @@
         <field name="side" id="3" type="Side"/>
         <field name="orderType" id="4" type="OrderType"/>
         <field name="timeInForce" id="5" type="TimeInForce" description="A market order is always IOC"/>
-        <field name="selfTradePrevention" id="6" type="SelfTradePrevention" description="Null: cancel newest"/>
+        <field name="selfTradePrevention" id="6" type="SelfTradePrevention" description="Null, or from encoding version 11 on 0: the default"/>
         <field name="flags" id="7" type="OrderFlags"/>
         <field name="price" id="8" type="int64" description="Limit price, a multiple of the tick; 0 for a market order"/>
         <field name="quantity" id="9" type="int64" description="Base quantity, a multiple of the lot"/>
@@ -229,7 +235,7 @@
         <field name="instrumentId" id="2" type="uint32"/>
         <field name="side" id="3" type="Side"/>
         <field name="timeInForce" id="4" type="TimeInForce" description="Of both: GTC, GTD or DAY"/>
-        <field name="selfTradePrevention" id="5" type="SelfTradePrevention" description="Of both; null: cancel newest"/>
+        <field name="selfTradePrevention" id="5" type="SelfTradePrevention" description="Of both, as in NewOrder"/>
         <field name="flags" id="6" type="OrderFlags" description="postOnly: of the limit order; reduceOnly, keepOnDisconnect: of both; rejectIfTriggered, persistent: of the stop"/>
         <field name="quantity" id="7" type="int64"/>
         <field name="limitPrice" id="8" type="int64" description="Sell: above stopPrice; buy: below"/>
@@ -257,8 +263,8 @@
         are cancelled.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32"/>
-        <field name="flags" id="3" type="OrderFlags" description="postOnly: reject it whole if any level would trade"/>
-        <field name="selfTradePrevention" id="4" type="SelfTradePrevention" description="Null: cancel newest"/>
+        <field name="flags" id="3" type="OrderFlags" description="postOnly: reject it whole if any level would trade; reportLevels; skipCrossing"/>
+        <field name="selfTradePrevention" id="4" type="SelfTradePrevention" description="Null, or from encoding version 11 on 0: the default"/>
         <group name="quotes" id="10" dimensionType="groupSizeEncoding" description="At most 64, in order of importance">
             <field name="price" id="11" type="int64"/>
             <field name="quantity" id="12" type="int64" description="Open quantity that it is to have"/>
@@ -266,7 +272,8 @@
         </group>
     </sbe:message>
     <sbe:message name="Batch" id="17" sinceVersion="1" description="An envelope: behind this block stand `count` complete
-        messages, each messageHeader and block, of the templates NewOrder, CancelOrder, AmendOrder and NewOco. They are
+        messages of the templates NewOrder, CancelOrder, AmendOrder, NewOco and, from encoding version 11 on, MassQuote.
+        Together they have at most 16,384 bytes. They are
         carried out in their order, each exactly as if it had come alone, under its own request id and with its own
         CommandOutcome; the answer is these outcomes one behind the other. The envelope's own header is not remembered; it
         is what a MALFORMED envelope, of which nothing is carried out, is answered under.">
@@ -574,7 +581,9 @@
     </sbe:message>
 
     <!-- 100 and above: answers, by egress to the session that asked -->
-    <sbe:message name="CommandOutcome" id="100" description="The answer to every command but ClusterTimeQuery">
+    <sbe:message name="CommandOutcome" id="100" description="The answer to every command but ClusterTimeQuery. For a
+        MassQuote that reports its levels, the fields from orderId to fee are instead a summary from which gateways derive
+        QuoteResults (see the class QuoteSummary)">
         <field name="requestIdHigh" id="1" type="int64"/>
         <field name="requestIdLow" id="2" type="int64"/>
         <field name="account" id="3" type="uint64"/>
@@ -631,5 +640,17 @@
         <field name="refusal" id="4" type="RejectReason" description="Unless NONE, no command of this group was executed, and no
             later command of this epoch will be"/>
         <field name="time" id="5" type="int64" description="Cluster time of the group, ns"/>
+    </sbe:message>
+    <sbe:message name="QuoteResults" id="105" sinceVersion="9" description="Follows the CommandOutcome of an accepted MassQuote
+        with reportLevels or skipCrossing. Gateways send it, not the cluster.">
+        <field name="requestIdHigh" id="1" type="int64"/>
+        <field name="requestIdLow" id="2" type="int64"/>
+        <field name="instrumentId" id="3" type="uint32"/>
+        <field name="refusal" id="4" type="RejectReason" description="Why levels are REFUSED; NONE if none is"/>
+        <group name="levels" id="10" dimensionType="groupSizeEncoding" description="In the order of the mass quote's levels">
+            <field name="orderId" id="11" type="uint64" description="0 if the level was not placed, or if a kept order has closed
+                since and the gateway no longer has it"/>
+            <field name="result" id="12" type="QuoteResult"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -132,6 +132,8 @@
         <field name="linkedOrderId" id="27" type="uint64" sinceVersion="1" description="OCO: the other leg; 0: none"/>
         <field name="connectionId" id="28" type="uint64" sinceVersion="1" description="0: not cancelled on disconnect"/>
         <field name="trailingRate" id="29" type="int32" sinceVersion="1"/>
+        <field name="publicId" id="30" type="int64" sinceVersion="8" description="Its id in the level 3 feed: the instrument
+            sequence of its last OrderRested or OrderRefilled. 0 if it is not in the book. See also EncodingVersionChanged"/>
     </sbe:message>
     <sbe:message name="DepositState" id="10">
         <field name="depositId" id="1" type="hash256"/>

@@ -7,8 +7,8 @@ package io.unidatum.exchange.engine;
 abstract class AcceptedOrder extends TradingOrder {
     long acceptedTime;
     /**
-     * The order's time priority within its price level or the queue of triggered orders; lower values come first. Not
-     * part of the replicated state.
+     * The order's time priority; lower values come first. In the book it is the order's public id, which is replicated
+     * state from encoding version 11 on. In the queue of triggered orders it is local to this process.
      */
     long priority;
     /** The logical connection whose end cancels this order; 0 if there is none. */

@@ -1,9 +1,8 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.CommandRules;
-import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
-import java.nio.ByteOrder;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import org.agrona.DirectBuffer;
 
 /** Validates a whole batch and then iterates over its commands. */
@@ -12,12 +11,15 @@ final class BatchReader {
 
     private final BatchDecoder decoder = new BatchDecoder();
     private final Command probe = new Command();
+    private final ExchangeState state;
     private final CommandRouter router;
     private DirectBuffer buffer;
     private int offset;
+    private int end;
     private int count;
 
-    BatchReader(final CommandRouter router) {
+    BatchReader(final ExchangeState state, final CommandRouter router) {
+        this.state = state;
         this.router = router;
     }
 
@@ -39,9 +41,9 @@ final class BatchReader {
         }
         offset = envelope.tailOffset();
         final int first = offset;
-        final int end = first + envelope.tailLength();
+        end = first + envelope.tailLength();
         for (int i = 0; i < count; i++) {
-            if (!isCommand(end - offset)) {
+            if (!isCommand()) {
                 return false;
             }
             next();
@@ -83,16 +85,14 @@ final class BatchReader {
     }
 
     private int length() {
-        return MessageHeaderDecoder.ENCODED_LENGTH
-                + (buffer.getShort(offset + MessageHeaderDecoder.blockLengthEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
-                        & 0xffff);
+        return CommandRules.lengthInBatch(buffer, offset, end - offset);
     }
 
-    private boolean isCommand(final int room) {
-        return room >= MessageHeaderDecoder.ENCODED_LENGTH
-                && room >= length()
+    private boolean isCommand() {
+        return length() > 0
                 && probe.read(buffer, offset, length(), 0)
                 && CommandRules.mayBeInBatch(probe.templateId())
+                && (probe.templateId() != MassQuoteDecoder.TEMPLATE_ID || state.hasGroups())
                 && router.isWellFormed(probe);
     }
 }

@@ -87,7 +87,7 @@ public final class ExchangeStateMachine {
         groups = new GroupExecutor(
                 state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
-        batch = new BatchReader(router);
+        batch = new BatchReader(state, router);
         balances = new BalancesPage(state);
     }
 

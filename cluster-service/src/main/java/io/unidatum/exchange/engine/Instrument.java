@@ -1,11 +1,14 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.book.BookOrder;
 import io.unidatum.exchange.book.BookPools;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.MatchListener;
 import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /** An instrument and its book. The book counts prices in ticks and quantities in lots. */
@@ -65,7 +68,7 @@ final class Instrument implements Timed {
 
     Instrument nextInCascade;
 
-    private long nextPriority;
+    private long restoredOrders;
     private int heapIndex = NOT_TIMED;
 
     Instrument(
@@ -124,15 +127,46 @@ final class Instrument implements Timed {
         isRestricted = status != InstrumentStatus.OPEN || collar != 0;
     }
 
-    /** Puts an order at the back of its price level. */
+    /** Puts an order at the back of its price level. The caller writes OrderRested next. */
     void rest(final EngineOrder order) {
         book.rest(order);
         onQueued(order);
     }
 
-    /** Notes that an order has moved to the back of its price level. */
+    /** Notes that the instrument's next event puts an order at the back of its price level. */
     void onQueued(final EngineOrder order) {
-        order.priority = nextPriority++;
+        order.priority = sequence + 1;
+    }
+
+    /**
+     * Puts an order from a snapshot at the back of its price level.
+     *
+     * @param publicId 0 if the snapshot has none. A counter then gives the order its priority, which stays below that
+     *     of later orders because orders cannot outnumber the past events.
+     */
+    void restore(final EngineOrder order, final long publicId) {
+        book.rest(order);
+        order.priority = publicId == 0 ? ++restoredOrders : publicId;
+    }
+
+    /** Passes each resting order to a consumer that leaves it in the book: bids, then asks, in price-time priority. */
+    void forEachResting(final Consumer<EngineOrder> consumer) {
+        for (final BookSide side : BookSide.values()) {
+            for (PriceLevel level = book.best(side); level != null; level = book.worse(side, level)) {
+                for (BookOrder order = level.first(); order != null; order = order.behind()) {
+                    consumer.accept((EngineOrder) order);
+                }
+            }
+        }
+    }
+
+    /**
+     * Numbers the resting orders from 1, as a reader of an older snapshot does. Until public ids become replicated
+     * state, they depend on the snapshot from which a node has started.
+     */
+    void assignPublicIds(final SnapshotBarrier barrier) {
+        restoredOrders = 0;
+        forEachResting(order -> barrier.preserve(order).priority = ++restoredOrders);
     }
 
     /** Records a trade price, given in ticks. */

@@ -97,6 +97,10 @@ final class OrderSnapshotReader {
         }
     }
 
+    private long publicId() {
+        return decoder.publicId() == OrderStateDecoder.publicIdNullValue() ? 0 : decoder.publicId();
+    }
+
     /** Links an OCO pair when the second of its legs is read. */
     private void link(final EngineOrder order) {
         final EngineOrder other = state.openOrders.get(decoder.linkedOrderId());
@@ -110,12 +114,12 @@ final class OrderSnapshotReader {
         other.linked = order;
     }
 
-    private static void put(final EngineOrder order, final OrderPlace place) {
+    private void put(final EngineOrder order, final OrderPlace place) {
         final Instrument instrument = order.instrument;
         final boolean trails = order.type() == OrderType.TRAILING_STOP;
         switch (place) {
             case BOOK -> {
-                instrument.rest(order);
+                instrument.restore(order, publicId());
                 check(
                         !OrderRules.acceptsTriggeredOrders(instrument) || !instrument.book.isCrossed(),
                         "a book is crossed");

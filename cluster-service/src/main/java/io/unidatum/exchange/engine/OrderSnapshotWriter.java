@@ -1,8 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.book.BookOrder;
-import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
 import java.util.List;
 
@@ -20,8 +17,7 @@ final class OrderSnapshotWriter {
     }
 
     void orders(final Instrument instrument, final List<EngineOrder> pending) {
-        side(instrument, BookSide.BUY);
-        side(instrument, BookSide.SELL);
+        instrument.forEachResting(this::order);
         instrument.triggers.waiting().forEach(this::order);
         EngineOrder elected = instrument.triggers.firstElected();
         while (elected != null) {
@@ -30,16 +26,6 @@ final class OrderSnapshotWriter {
         }
         instrument.triggers.standby().forEach(this::order);
         pending.forEach(this::order);
-    }
-
-    private void side(final Instrument instrument, final BookSide side) {
-        PriceLevel level = instrument.book.best(side);
-        while (level != null) {
-            for (BookOrder order = level.first(); order != null; order = order.behind()) {
-                order((EngineOrder) order);
-            }
-            level = instrument.book.worse(side, level);
-        }
     }
 
     void order(final EngineOrder order) {
@@ -71,7 +57,8 @@ final class OrderSnapshotWriter {
                 .expireTime(order.expireTime)
                 .linkedOrderId(order.linked == null ? 0 : order.linked.id)
                 .connectionId(order.connectionId)
-                .trailingRate(order.trailingRate);
+                .trailingRate(order.trailingRate)
+                .publicId(order.isResting() ? order.priority : 0);
         output.buffer()
                 .putShort(
                         encoder.offset() + OrderStateEncoder.flagsEncodingOffset(),
@@ -80,6 +67,10 @@ final class OrderSnapshotWriter {
         clientOrderId
                 .copyFrom(order)
                 .write(output.buffer(), encoder.offset() + OrderStateEncoder.clientOrderIdEncodingOffset());
-        output.emit(OrderStateEncoder.placeEncodingOffset(), OrderStateEncoder.BLOCK_LENGTH);
+        output.emit(
+                OrderStateEncoder.placeEncodingOffset(),
+                output.version() < SnapshotWriter.WITH_SENDERS
+                        ? OrderStateEncoder.publicIdEncodingOffset()
+                        : OrderStateEncoder.BLOCK_LENGTH);
     }
 }

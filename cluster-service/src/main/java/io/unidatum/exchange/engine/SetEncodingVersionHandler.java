@@ -27,6 +27,9 @@ final class SetEncodingVersionHandler implements CommandHandler {
         if (!state.knowsVersion10() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
             state.deposits.resequence(framer.lastSequence() + 1);
         }
+        if (!state.hasGroups() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
+            state.instruments.sorted().forEach(instrument -> instrument.assignPublicIds(state.barrier));
+        }
         state.encodingVersion = decoder.encodingVersion();
         events.encodingVersionChanged(decoder.encodingVersion());
         return RejectReason.NONE;

@@ -22,7 +22,7 @@ final class SnapshotWriter {
 
     static final int WITH_LASTING_STOPS = 7;
     static final int WITH_CAPACITY = 8;
-    private static final int WITH_SENDERS = 9;
+    static final int WITH_SENDERS = 9;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 

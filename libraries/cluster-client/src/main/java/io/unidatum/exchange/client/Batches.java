@@ -3,16 +3,13 @@ package io.unidatum.exchange.client;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
-import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
-import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
-import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /** Parses and validates the contiguous commands of a batch. */
 final class Batches {
-    /** Maximum length of a batched command in bytes. */
+    /** Maximum length in bytes of a batched command other than a mass quote. */
     static final int MAX_INNER_LENGTH = CommandRules.MAX_FIXED_LENGTH;
 
     private static final int MIN_INNER_LENGTH =
@@ -20,10 +17,9 @@ final class Batches {
 
     private Batches() {}
 
-    /** Returns the length of the message at an offset, including its header. */
+    /** Returns the length of a message in a valid batch, including its header. */
     static int messageLength(final DirectBuffer buffer, final int offset) {
-        return MessageHeaderDecoder.ENCODED_LENGTH
-                + unsigned(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
+        return CommandRules.lengthInBatch(buffer, offset, buffer.capacity() - offset);
     }
 
     /**
@@ -35,10 +31,9 @@ final class Batches {
         int position = offset;
         int count = 0;
         while (position < offset + length) {
-            final int rest = offset + length - position;
-            final int messageLength =
-                    rest < MessageHeaderDecoder.ENCODED_LENGTH ? 0 : messageLength(commands, position);
-            if (messageLength < MIN_INNER_LENGTH || messageLength > Math.min(rest, MAX_INNER_LENGTH)) {
+            final int messageLength = CommandRules.lengthInBatch(commands, position, offset + length - position);
+            if (messageLength < MIN_INNER_LENGTH
+                    || messageLength > CommandRules.maxLengthInBatch(templateId(commands, position))) {
                 throw new IllegalArgumentException("command " + count + " of a batch has the wrong length");
             }
             requireKind(commands, position, count);
@@ -48,6 +43,10 @@ final class Batches {
         if (count < 1 || count > ClusterClient.MAX_BATCH_COMMANDS) {
             throw new IllegalArgumentException(
                     "a batch has 1 to " + ClusterClient.MAX_BATCH_COMMANDS + " commands, not " + count);
+        }
+        if (length > CommandRules.MAX_BATCH_LENGTH) {
+            throw new IllegalArgumentException(
+                    "a batch has at most " + CommandRules.MAX_BATCH_LENGTH + " bytes, not " + length);
         }
         return count;
     }
@@ -62,15 +61,15 @@ final class Batches {
 
     private static void requireKind(final DirectBuffer commands, final int position, final int index) {
         final int schemaId = unsigned(commands, position + MessageHeaderDecoder.schemaIdEncodingOffset());
-        final int templateId = unsigned(commands, position + MessageHeaderDecoder.templateIdEncodingOffset());
-        final boolean mayBeBatched = templateId == NewOrderDecoder.TEMPLATE_ID
-                || templateId == CancelOrderDecoder.TEMPLATE_ID
-                || templateId == AmendOrderDecoder.TEMPLATE_ID
-                || templateId == NewOcoDecoder.TEMPLATE_ID;
-        if (schemaId != NewOrderDecoder.SCHEMA_ID || !mayBeBatched) {
+        final int templateId = templateId(commands, position);
+        if (schemaId != NewOrderDecoder.SCHEMA_ID || !CommandRules.mayBeInBatch(templateId)) {
             throw new IllegalArgumentException(
                     "command " + index + " cannot be part of a batch: schema " + schemaId + ", template " + templateId);
         }
+    }
+
+    private static int templateId(final DirectBuffer commands, final int position) {
+        return unsigned(commands, position + MessageHeaderDecoder.templateIdEncodingOffset());
     }
 
     private static int unsigned(final DirectBuffer buffer, final int index) {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
@@ -13,6 +14,8 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
@@ -95,8 +98,17 @@ final class ModelAdministration {
         if (state.encodingVersion < 10) {
             state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
         }
+        if (state.encodingVersion < 11) {
+            state.instruments.values().forEach(this::numberRestingOrders);
+        }
         state.encodingVersion = version;
         exchange.adminEvents.version();
+    }
+
+    private void numberRestingOrders(final ModelInstrument instrument) {
+        final List<ModelOrder> resting = new ArrayList<>(state.book(instrument, Side.BUY));
+        resting.addAll(state.book(instrument, Side.SELL));
+        resting.forEach(order -> order.publicId = resting.indexOf(order) + 1);
     }
 
     private static PrincipalKey key(final Hash256Decoder decoder) {

@@ -56,6 +56,8 @@ final class ModelOrder {
     OrderPlace place;
     /** The time priority among orders in the same place. */
     long rank;
+    /** The id in the level 3 feed, while the order rests. */
+    long publicId;
     /** The other leg of an OCO pair. */
     ModelOrder partner;
 

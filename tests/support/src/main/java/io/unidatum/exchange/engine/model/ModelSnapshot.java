@@ -262,6 +262,7 @@ final class ModelSnapshot {
                 .linkedOrderId(o.partner == null ? 0 : o.partner.id)
                 .connectionId(o.connectionId)
                 .trailingRate(o.trailingRate)
+                .publicId(o.rests() ? o.publicId : 0)
                 .flags()
                 .clear()
                 .postOnly(o.postOnly)
@@ -387,6 +388,9 @@ final class ModelSnapshot {
         }
         if (encoder instanceof ListedOrderStateEncoder && state.encodingVersion < 9) {
             return ListedOrderStateEncoder.exemptKeyEncodingOffset();
+        }
+        if (encoder instanceof OrderStateEncoder && state.encodingVersion < 11) {
+            return OrderStateEncoder.publicIdEncodingOffset();
         }
         return encoder.sbeBlockLength();
     }

@@ -92,6 +92,7 @@ final class OrderEventWriter {
     }
 
     void rested(final ModelOrder o) {
+        o.publicId = o.instrument.sequence + 1;
         final OrderRestedEncoder e = writer.next(new OrderRestedEncoder());
         e.orderId(o.id)
                 .instrumentSequence(++o.instrument.sequence)
@@ -236,6 +237,7 @@ final class OrderEventWriter {
     }
 
     void refilled(final ModelOrder o) {
+        o.publicId = o.instrument.sequence + 1;
         final OrderRefilledEncoder e = writer.next(new OrderRefilledEncoder());
         e.orderId(o.id)
                 .instrumentSequence(++o.instrument.sequence)
