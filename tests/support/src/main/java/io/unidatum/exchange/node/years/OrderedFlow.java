@@ -98,8 +98,8 @@ final class OrderedFlow {
     }
 
     /** Runs the gateway's process. */
-    void run(final List<MemberEndpoints> members, final Path folder) {
-        gateway.start(members, folder);
+    void run(final List<MemberEndpoints> members, final Path folder, final Gateway.JournalListener journal) {
+        gateway.start(members, folder, journal);
         while (true) {
             cluster.world.scheduler.await(() -> fates.size() < wanted, Long.MAX_VALUE);
             submit(fates.size());

@@ -67,6 +67,7 @@ final class SimulatedCluster {
     private final Shape shape;
     private final Path folder;
     private final PrintWriter log;
+    private final FollowedJournal followed = new FollowedJournal(this);
     private Client client;
     private OrderedFlow flow;
     private int logTermLength;
@@ -146,7 +147,7 @@ final class SimulatedCluster {
         final OrderedFlow started = new OrderedFlow(this, gateway);
         sendOneByOne(started.opening(Reference.opening(0).get(0).key()));
         clientMachine.principal = OrderedFlow.KEY;
-        world.start(clientMachine, () -> started.run(members, folder.resolve("aeron-gateway")));
+        world.start(clientMachine, () -> started.run(members, folder.resolve("aeron-gateway"), followed));
         flow = started;
         // A random command may later halt all markets, so let the first orders reach the rate limit undisturbed.
         flow.send(2 * OrderedFlow.ORDERS_PER_SECOND + 1);
@@ -221,6 +222,7 @@ final class SimulatedCluster {
         checker.reference.compareStates();
         if (flow != null) {
             flow.check();
+            followed.check();
         }
         for (final SimulatedNode node : nodes) {
             if (!damaged.contains(node)) {
@@ -274,6 +276,9 @@ final class SimulatedCluster {
 
     /** Whether no command is pending, all nodes are up and have recorded the whole journal, and no timer is overdue. */
     private boolean isHealthy() {
+        if (hasGateway() && !followed.isCurrent()) {
+            return false;
+        }
         if (!isAllAnswered() || nodes.stream().filter(SimulatedNode::isLeader).count() != 1) {
             return false;
         }
