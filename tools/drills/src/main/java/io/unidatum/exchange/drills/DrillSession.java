@@ -10,6 +10,7 @@ import io.unidatum.exchange.drills.judge.CustodyJudge;
 import io.unidatum.exchange.drills.judge.FeedWitness;
 import io.unidatum.exchange.drills.judge.GuardedOrders;
 import io.unidatum.exchange.drills.judge.HistoryJudge;
+import io.unidatum.exchange.drills.judge.LiveJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.Acknowledgements;
 import io.unidatum.exchange.drills.load.FullLoad;
@@ -53,6 +54,7 @@ public final class DrillSession implements AutoCloseable {
     private final RacingLoad load;
     private final FullLoad fullLoad;
     private final FeedWitness feed;
+    private final LiveJudge live;
     private final GuardedOrders guarded;
     private final Path folder;
     private final List<Round> rounds = new ArrayList<>();
@@ -71,6 +73,7 @@ public final class DrillSession implements AutoCloseable {
         this.console = console;
         load = new RacingLoad(exchange, settings, history());
         feed = new FeedWitness(exchange, TIMEOUT);
+        live = new LiveJudge(exchange, TIMEOUT);
         guarded = new GuardedOrders(exchange);
         load.start();
         console.line(load.description());
@@ -115,6 +118,7 @@ public final class DrillSession implements AutoCloseable {
                 + ", all healthy "
                 + round.healedMs() + " ms after it was healed");
         feed.awaitUpdates(fault.description());
+        live.awaitLive(fault.description());
         guarded.check(fault.description(), fault.endsSessions());
         fault.checkHealed(verdict);
     }
@@ -223,6 +227,7 @@ public final class DrillSession implements AutoCloseable {
         verdict.note(load.counts().requests() + " requests, " + requestsPerSecond
                 + " a second, outages and restarts included");
         verdict.note(fullLoad.describe());
+        live.note(verdict);
         return verdict;
     }
 

@@ -17,8 +17,8 @@ public final class ClusterSettings extends SettingGroup {
     @Setting(
             name = "CLUSTER_BASE_PORT",
             max = 65_400,
-            text = "First port of member 0; member I starts at this port + 10 I. Each uses 7 ports: archive, ingress, "
-                    + "consensus, log, catch-up, replication, status")
+            text = "First port of member 0; member I starts at this port + 10 I. Each uses 8 ports: archive, ingress, "
+                    + "consensus, log, catch-up, replication, status, live frames")
     public int basePort = 9_000;
 
     public List<MemberEndpoints> members() {
