@@ -11,11 +11,13 @@ import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /** The PEM files of the certificate chain and key that a port is served with; empty for no TLS. Immutable. */
 public record TlsFiles(String certFile, String keyFile) {
     public static final TlsFiles NONE = new TlsFiles("", "");
 
+    private static final int MAX_WAITING_HANDSHAKES = 1_024;
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     /** Whether a certificate is configured. */
@@ -39,14 +41,19 @@ public record TlsFiles(String certFile, String keyFile) {
     /**
      * Creates a TCP server. If a certificate is configured, it uses TLS and follows renewals.
      *
-     * <p>Its few handshakes run on its own event loop. Vert.x has only one pool for them, in which a market maker that
-     * reconnects would wait behind thousands of HTTP clients.
+     * <p>Its handshakes have a thread of their own. On the event loop they would delay open sessions, and in the
+     * pool of Vert.x a market maker that reconnects would wait behind thousands of HTTP clients.
      */
     public NetServer netServer(final Vertx vertx, final NetServerOptions options) {
+        return netServer(vertx, options, HandshakeOffload.newExecutor(MAX_WAITING_HANDSHAKES));
+    }
+
+    NetServer netServer(final Vertx vertx, final NetServerOptions options, final Executor handshakes) {
         if (!isPresent()) {
             return vertx.createNetServer(options);
         }
         secure(options);
+        options.setSslEngineOptions(new HandshakeOffload(handshakes));
         final NetServer server = vertx.createNetServer(options);
         new CertificateRenewal(vertx, this, options.getSslOptions(), server::updateSSLOptions).schedule();
         return server;

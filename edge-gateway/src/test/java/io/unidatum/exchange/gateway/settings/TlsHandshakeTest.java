@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.testing.TestCertificate;
@@ -11,10 +12,12 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetServerOptions;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Vert.x computes HTTP's handshakes in its internal pool, so blocking that pool has the effect of a burst of them. */
+/** Blocking an executor of handshakes has the effect of a burst of them. HTTP's is the internal pool of Vert.x. */
 class TlsHandshakeTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -62,7 +65,7 @@ class TlsHandshakeTest {
         try (Socket open = connect(port);
                 Socket arriving = connect(port)) {
             assertThat(request(open)).isEqualTo(RESPONSE);
-            beginBurst();
+            beginBurst(pool);
 
             // A socket begins its handshake with its first write.
             final FutureTask<String> response = new FutureTask<>(() -> request(arriving));
@@ -83,16 +86,42 @@ class TlsHandshakeTest {
                 .listen(0, HOST)
                 .await()
                 .actualPort();
-        beginBurst();
+        beginBurst(pool);
 
         try (Socket arriving = connect(port)) {
             assertThat(request(arriving)).isEqualTo(RESPONSE);
         }
     }
 
-    private void beginBurst() {
+    @Test
+    void shouldServeAnOpenTcpSessionAndTurnAwayTheExcessDuringABurstAtItsOwnPort() throws Exception {
+        final ThreadPoolExecutor handshakes = HandshakeOffload.newExecutor(1);
+        final int port = files.netServer(vertx, new NetServerOptions(), handshakes)
+                .connectHandler(socket -> socket.handler(request -> socket.write(RESPONSE)))
+                .listen(0, HOST)
+                .await()
+                .actualPort();
+        try (Socket open = connect(port);
+                Socket arriving = connect(port);
+                Socket excess = connect(port)) {
+            assertThat(request(open)).isEqualTo(RESPONSE);
+            beginBurst(handshakes);
+
+            final FutureTask<String> response = new FutureTask<>(() -> request(arriving));
+            new Thread(response, "arriving-client").start();
+            await().until(() -> response.isDone() || !handshakes.getQueue().isEmpty());
+
+            assertThat(response).as("the new connection waits for its turn").isNotDone();
+            assertThatIOException().isThrownBy(() -> request(excess)).isNotInstanceOf(SocketTimeoutException.class);
+            assertThat(request(open)).isEqualTo(RESPONSE);
+            endOfBurst.complete(null);
+            assertThat(response.get()).isEqualTo(RESPONSE);
+        }
+    }
+
+    private void beginBurst(final Executor handshakes) {
         final CompletableFuture<Void> started = new CompletableFuture<>();
-        pool.execute(() -> {
+        handshakes.execute(() -> {
             started.complete(null);
             endOfBurst.join();
         });
