@@ -19,6 +19,7 @@ public final class LogicalConnection {
     private long reportedSessionId = NEVER;
     private long openedSequence = Long.MAX_VALUE;
     private boolean inFlight;
+    private Runnable afterReport;
 
     /** Creates a connection that has yet to be opened in the cluster. */
     public LogicalConnection(final Caller caller, final long id, final long sessionId, final long gracePeriodNs) {
@@ -89,6 +90,24 @@ public final class LogicalConnection {
 
     void failed() {
         inFlight = false;
+    }
+
+    /** Runs an action once no report is in flight. Only one action can wait. */
+    void whenIdle(final Runnable action) {
+        if (inFlight) {
+            afterReport = action;
+        } else {
+            action.run();
+        }
+    }
+
+    /** Runs the action that waits for the report that has just ended, if there is one. */
+    void onIdle() {
+        final Runnable action = afterReport;
+        afterReport = null;
+        if (action != null) {
+            whenIdle(action);
+        }
     }
 
     /** Forces a reopen after the cluster has lost or closed a connection that is still held here. */

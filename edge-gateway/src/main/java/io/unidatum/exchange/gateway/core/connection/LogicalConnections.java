@@ -34,6 +34,8 @@ public final class LogicalConnections {
     public static final long TIMER_MS = 200;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogicalConnections.class);
+    private static final ApiError SUPERSEDED = new ApiError(
+            409, "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed");
 
     private final AccountCommands commands;
     private final LongSupplier clusterSessionId;
@@ -96,17 +98,30 @@ public final class LogicalConnections {
 
     /** Marks the socket's connection as lost, which starts its grace period. */
     public void onSocketClosed(final ConnectionHolder socket, final Context loop) {
-        end(socket, ConnectionState.LOST, loop, error -> {});
+        final LogicalConnection connection = detach(socket, ConnectionState.LOST);
+        if (connection != null) {
+            report(connection, loop, error -> {});
+        }
     }
 
     /**
      * Closes the socket's connection permanently, which cancels its orders immediately.
      *
      * @param socket the holder; if it has no connection, nothing happens and {@code done} is not called.
-     * @param done called once on the loop, with null or the error.
+     * @param done called once on the loop, with the error, or with null once the cluster has ended the connection.
+     *     After a temporary error the socket holds the connection again, so that it can repeat the logout.
      */
     public void logOut(final ConnectionHolder socket, final Context loop, final Consumer<ApiError> done) {
-        end(socket, ConnectionState.CLOSED, loop, done);
+        final LogicalConnection connection = detach(socket, ConnectionState.CLOSED);
+        if (connection == null) {
+            return;
+        }
+        connection.whenIdle(() -> report(connection, loop, error -> {
+            if (error != null && !isFinal(error) && socket.logical() == null) {
+                socket.logical(connection);
+            }
+            done.accept(error);
+        }));
     }
 
     /** Sends unacknowledged state changes, and reopens connections after a change of cluster session. */
@@ -141,18 +156,13 @@ public final class LogicalConnections {
         }
     }
 
-    private void end(
-            final ConnectionHolder socket,
-            final ConnectionState state,
-            final Context loop,
-            final Consumer<ApiError> done) {
+    private static LogicalConnection detach(final ConnectionHolder socket, final ConnectionState state) {
         final LogicalConnection connection = socket.logical();
-        if (connection == null) {
-            return;
+        if (connection != null) {
+            connection.want(state);
+            socket.logical(null);
         }
-        connection.want(state);
-        socket.logical(null);
-        report(connection, loop, done);
+        return connection;
     }
 
     private void report(final LogicalConnection connection, final Context loop, final Consumer<ApiError> done) {
@@ -169,8 +179,10 @@ public final class LogicalConnections {
                         connection.sessionId(),
                         state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
                         state)
-                .whenComplete((result, failure) -> loop.runOnContext(
-                        ignored -> done.accept(onReported(connection, state, session, result, failure))));
+                .whenComplete((result, failure) -> loop.runOnContext(ignored -> {
+                    done.accept(onReported(connection, state, session, result, failure));
+                    connection.onIdle();
+                }));
     }
 
     private ApiError onReported(
@@ -192,7 +204,7 @@ public final class LogicalConnections {
         connection.failed();
         final ApiError error = Failures.errorOr(
                 failure, new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again"));
-        final boolean isFinal = error.status() < 500 && error.status() != 429;
+        final boolean isFinal = isFinal(error);
         if (isFinal) {
             // Retrying is pointless: the connection was superseded, has already ended, or may not be opened.
             forget(connection);
@@ -204,9 +216,15 @@ public final class LogicalConnections {
                     connection.id(),
                     error.code());
         }
-        return state != ConnectionState.OPEN && error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())
-                ? null
-                : error;
+        if (state == ConnectionState.OPEN || !error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())) {
+            return error;
+        }
+        // Either the connection has ended with its orders, or another session holds it and they are still open.
+        return directory.isKnown(connection.account(), connection.id()) ? SUPERSEDED : null;
+    }
+
+    private static boolean isFinal(final ApiError error) {
+        return error.status() < 500 && error.status() != 429;
     }
 
     private void forget(final LogicalConnection connection) {
@@ -219,7 +237,6 @@ public final class LogicalConnections {
 
     private static void supersede(final ConnectionHolder holder) {
         holder.logical(null);
-        holder.superseded(new ApiError(
-                409, "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed"));
+        holder.superseded(SUPERSEDED);
     }
 }
