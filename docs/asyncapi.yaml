@@ -267,6 +267,7 @@ components:
           properties:
             type: {type: string, enum: [heartbeat, pong]}
             id: *id
+            warning: {type: string, description: "In the periodic heartbeat, while the gateway is behind the cluster or has lost it"}
             time: {type: string, format: date-time}
             stale: {$ref: "./openapi.yaml#/components/schemas/Stale"}
     Symbols:

@@ -59,7 +59,7 @@ record Trading(
         final CommandSender sender = new CommandSender(
                 client,
                 admission,
-                new RiskReserve(limits.windowSize / 2, client::freeSlots, views.apiKeys()::firmOf),
+                new RiskReserve(limits.windowSize / 2, views.apiKeys()::firmOf),
                 limits.orderTimeout,
                 limits.leaderTimeout,
                 roundTrips,

@@ -37,7 +37,7 @@ public final class GatewayLimits {
                     + "get 503 OVERLOADED. 0 = no limit")
     public int orderBacklog = 512;
 
-    /** The number of REST requests in progress at which all but cancels are refused. */
+    /** The number of REST requests in progress at which all but those that reduce risk are refused. */
     public int maxRequestsInFlight = 4_000;
 
     /** The number of subscriptions that one WebSocket connection may have. */

@@ -48,6 +48,7 @@ public final class CommandSender {
     /**
      * Creates a sender.
      *
+     * @param reserve the last slots of the client's window.
      * @param timeout the time after which a command without a response is in doubt.
      * @param leaderTimeout the time without any response from the cluster after which commands fail fast.
      * @param roundTrips records the latency of each outcome.
@@ -135,7 +136,7 @@ public final class CommandSender {
         if (isWithoutLeader()) {
             return CompletableFuture.failedFuture(noLeader());
         }
-        if (reserve.isNeededFor(1)) {
+        if (needsReserve(1)) {
             return CompletableFuture.failedFuture(overloaded());
         }
         final Command test = Command.test(header, command);
@@ -236,7 +237,7 @@ public final class CommandSender {
             final int length,
             final long lifeNs,
             final CommandListener listener) {
-        if (!reserve.isNeededFor(1)) {
+        if (!needsReserve(1)) {
             return client.submit(command, offset, length, lifeNs, listener);
         }
         return RiskReduction.appliesTo(command, offset)
@@ -255,12 +256,16 @@ public final class CommandSender {
             final int length,
             final long lifeNs,
             final CommandListener[] listeners) {
-        if (!reserve.isNeededFor(listeners.length)) {
+        if (!needsReserve(listeners.length)) {
             return client.submitBatch(commands, offset, length, lifeNs, listeners);
         }
         return reducesRisk
                 && offerReserved(
                         account, listeners, reserved -> client.submitBatch(commands, offset, length, lifeNs, reserved));
+    }
+
+    private boolean needsReserve(final int commands) {
+        return client.freeSlots() - commands < reserve.size();
     }
 
     private boolean offerReserved(

@@ -96,13 +96,23 @@ public final class CommandSequence {
         public <T> CompletableFuture<T> afterEarlier(final Supplier<CompletableFuture<T>> lookup) {
             return awaitEarlier().thenCompose(areAnswered -> {
                 if (!areAnswered) {
-                    throw ApiError.unavailable(
-                            "OVERLOADED",
-                            "earlier requests on this connection are still in flight and this one was not sent: "
-                                    + "send it again");
+                    throw earlierInFlight();
                 }
                 return lookup.get();
             });
+        }
+
+        /**
+         * As {@link #afterEarlier}, for the lookup of what to cancel. If earlier requests are not answered in time, it
+         * still runs, and only its failure is put down to them.
+         */
+        public <T> CompletableFuture<T> preferablyAfterEarlier(final Supplier<CompletableFuture<T>> lookup) {
+            return awaitEarlier()
+                    .thenCompose(areAnswered -> areAnswered
+                            ? lookup.get()
+                            : lookup.get().exceptionally(failure -> {
+                                throw earlierInFlight();
+                            }));
         }
 
         /**
@@ -212,6 +222,12 @@ public final class CommandSequence {
                     .completeOnTimeout(false, turn.leftNs(turn.patienceNs / 3 * 2), TimeUnit.NANOSECONDS);
         }
         return turn.earlierAnswered;
+    }
+
+    private static RuntimeException earlierInFlight() {
+        return ApiError.unavailable(
+                "OVERLOADED",
+                "earlier requests on this connection are still in flight and this one was not sent: send it again");
     }
 
     private static <T> CompletableFuture<T> passedOver() {

@@ -107,7 +107,9 @@ public final class OrderService {
     public CompletableFuture<Response> batch(final CommandOrigin origin, final ObjectNode batch) {
         admission.permit(origin.caller(), Access.CANCEL);
         final List<BatchEntry> entries = batchParser.parse(batch);
-        return withConnection(origin, checked -> batch(checked, entries));
+        return entries.stream().anyMatch(BatchEntry::isOrder)
+                ? withConnection(origin, checked -> batch(checked, entries))
+                : batch(origin, entries);
     }
 
     private CompletableFuture<Response> batch(final CommandOrigin origin, final List<BatchEntry> entries) {

@@ -1,49 +1,44 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import java.util.function.IntSupplier;
 import java.util.function.LongUnaryOperator;
 import org.agrona.collections.Long2LongCounterMap;
 
 /**
- * The last slots of the cluster client's window, which only commands that reduce risk may take.
+ * Slots beyond a limit that all clients share, which only commands that reduce risk may take.
  *
- * <p>A firm may hold as many of them as remain free. One firm can therefore take half of the reserve and two a third
- * each, and firms that flood the gateway with cancels leave room for the others. Thread safe.
+ * <p>An owner may hold as many of them as remain free. One owner can therefore take half of the reserve and two a third
+ * each, and those who flood the gateway with cancels leave room for the others. Thread safe.
  */
 public final class RiskReserve {
     private final int size;
-    private final IntSupplier freeSlots;
-    private final LongUnaryOperator firmOf;
-    private final Long2LongCounterMap heldByFirm = new Long2LongCounterMap(0);
+    private final LongUnaryOperator ownerOf;
+    private final Long2LongCounterMap heldByOwner = new Long2LongCounterMap(0);
+    private int free;
 
-    /**
-     * Creates a reserve.
-     *
-     * @param freeSlots the number of free slots in the whole window.
-     * @param firmOf maps an account to the master whose share it uses.
-     */
-    public RiskReserve(final int size, final IntSupplier freeSlots, final LongUnaryOperator firmOf) {
+    /** {@code ownerOf} maps a client to the owner whose share it uses, such as an account to its firm. */
+    public RiskReserve(final int size, final LongUnaryOperator ownerOf) {
         this.size = size;
-        this.freeSlots = freeSlots;
-        this.firmOf = firmOf;
+        this.ownerOf = ownerOf;
+        this.free = size;
     }
 
-    /** Whether the rest of the window has no room for this many commands. */
-    boolean isNeededFor(final int commands) {
-        return freeSlots.getAsInt() - commands < size;
+    int size() {
+        return size;
     }
 
-    /** Takes slots for an account's commands. Returns the action that gives one back, or null if it holds too many. */
-    synchronized Runnable tryTake(final long account, final int commands) {
-        final long firm = firmOf.applyAsLong(account);
-        if (heldByFirm.get(firm) + commands > freeSlots.getAsInt()) {
+    /** Takes slots for a client. Returns the action that gives one back, or null if its owner holds too many. */
+    public synchronized Runnable tryTake(final long client, final int slots) {
+        final long owner = ownerOf.applyAsLong(client);
+        if (heldByOwner.get(owner) + slots > free) {
             return null;
         }
-        heldByFirm.addAndGet(firm, commands);
-        return () -> release(firm);
+        heldByOwner.addAndGet(owner, slots);
+        free -= slots;
+        return () -> release(owner);
     }
 
-    private synchronized void release(final long firm) {
-        heldByFirm.decrementAndGet(firm);
+    private synchronized void release(final long owner) {
+        heldByOwner.decrementAndGet(owner);
+        free++;
     }
 }

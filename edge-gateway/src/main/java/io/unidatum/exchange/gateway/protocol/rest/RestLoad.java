@@ -3,16 +3,20 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
+import io.unidatum.exchange.gateway.core.orders.RiskReserve;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 /** Load counters and drain state shared by all REST event loops. Thread safe. */
@@ -26,9 +30,12 @@ public final class RestLoad {
      */
     private static final long BALANCER_NOTICE_NS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final int RESERVED_REQUESTS = 2_000;
+
     final AtomicInteger inFlight = new AtomicInteger();
     final OrderBacklog backlog;
     final Admission admission;
+    private final RiskReserve reserve = new RiskReserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
     private final ClientChannels channels;
     private final SocketQuota quota;
     private final NanoClock clock;
@@ -68,14 +75,27 @@ public final class RestLoad {
         return isDraining;
     }
 
-    /** Counts a request as in flight, or returns false if there are too many. Cancels have a reserve. */
-    boolean tryBegin(final HttpServerRequest request, final int maxInFlight) {
-        final int reserve = request.method() == HttpMethod.DELETE ? maxInFlight / 4 : 0;
-        if (inFlight.incrementAndGet() > maxInFlight + reserve) {
+    /** Counts a request as in flight, or returns false if there are too many. */
+    boolean tryBegin(final int maxInFlight) {
+        if (inFlight.incrementAndGet() > maxInFlight) {
             inFlight.decrementAndGet();
             return false;
         }
         return true;
+    }
+
+    /**
+     * Counts a request that reduces risk as in flight beyond the limit. The shares are by address, because the account
+     * is not known yet.
+     *
+     * @return the action that gives its slot of the reserve back, or null if the address holds too many.
+     */
+    Runnable tryBeginInReserve(final String address) {
+        final Runnable release = reserve.tryTake(Objects.hashCode(address), 1);
+        if (release != null) {
+            inFlight.incrementAndGet();
+        }
+        return release;
     }
 
     /**
@@ -104,13 +124,17 @@ public final class RestLoad {
      * Returns the error with which to refuse a request, or null to serve it. Health and metrics requests are always
      * served, so that monitoring can report the problem.
      */
-    ApiError refusal(final HttpServerRequest request) {
+    ApiError refusal(final RoutingContext ctx) {
+        final HttpServerRequest request = ctx.request();
         if ("/health".equals(request.path()) || "/metrics".equals(request.path())) {
             return null;
         }
-        return isHistoryLost
-                ? ApiError.historyLost().error()
-                : ClientChannel.of(request.connection()).refusal();
+        if (isHistoryLost) {
+            return ApiError.historyLost().error();
+        }
+        // A connection beyond the limit stays open for one response, which may as well be that of a cancel.
+        final ApiError refusal = ClientChannel.of(request.connection()).refusal();
+        return refusal == null || RiskReducingRequests.mayInclude(ctx) ? null : refusal;
     }
 
     /** Whether the gateway is about to stop. */

@@ -44,6 +44,9 @@ public final class RestVerticle extends VerticleBase {
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
     private static final String MOUNTED_API = "mounted";
+    private static final String RESERVED_SLOT = "reserved";
+    private static final ApiError TOO_MANY_REQUESTS =
+            new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null);
     /**
      * The minimum size of a response that is compressed. For smaller ones, such as order responses, compression is not
      * worth its latency.
@@ -220,7 +223,7 @@ public final class RestVerticle extends VerticleBase {
 
     private void admit(final RoutingContext ctx) {
         final String path = ctx.request().path();
-        final ApiError refusal = load.refusal(ctx.request());
+        final ApiError refusal = load.refusal(ctx);
         if (refusal == null) {
             ctx.next();
             return;
@@ -265,9 +268,10 @@ public final class RestVerticle extends VerticleBase {
                 bodyTimeouts,
                 settings.limits().maxBodyBytes,
                 body -> {
-                    if (!load.tryBegin(ctx.request(), settings.limits().maxRequestsInFlight)) {
+                    final ApiError refusal = tryBegin(ctx, body);
+                    if (refusal != null) {
                         turn.close();
-                        fail(ctx, new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null));
+                        fail(ctx, refusal);
                         return;
                     }
                     respond(ctx, turn, endpoint, body);
@@ -280,6 +284,27 @@ public final class RestVerticle extends VerticleBase {
                     fail(ctx, error);
                 });
         collector.collect(ctx.request());
+    }
+
+    /** Counts a request as in flight, or returns the error with which to refuse it. */
+    private ApiError tryBegin(final RoutingContext ctx, final byte[] body) {
+        final ApiError excessConnection = channelOf(ctx).refusal();
+        if (excessConnection != null
+                && RiskReducingRequests.mayInclude(ctx)
+                && !RiskReducingRequests.include(ctx, body)) {
+            return excessConnection;
+        }
+        if (load.tryBegin(settings.limits().maxRequestsInFlight)) {
+            return null;
+        }
+        final Runnable release = RiskReducingRequests.include(ctx, body)
+                ? load.tryBeginInReserve(ClientAddress.of(ctx.request(), authenticator.isBehindProxy()))
+                : null;
+        if (release == null) {
+            return TOO_MANY_REQUESTS;
+        }
+        ctx.put(RESERVED_SLOT, release);
+        return null;
     }
 
     private void respond(
@@ -316,6 +341,9 @@ public final class RestVerticle extends VerticleBase {
 
     private void finish(final RoutingContext ctx, final CompletableFuture<Reply> future) {
         load.inFlight.decrementAndGet();
+        if (ctx.get(RESERVED_SLOT) instanceof Runnable release) {
+            release.run();
+        }
         if (future.isCompletedExceptionally()) {
             // Joining the future itself would fill in a stack trace for every refusal.
             final Throwable failure = future.handle((none, ex) -> ex).join();

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.github.bucket4j.Bucket;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
@@ -17,11 +18,14 @@ public class ClientWebSocket {
 
     private static final int MESSAGES_PER_SECOND = 50;
     private static final int MESSAGE_BURST = 200;
+    private static final int MAX_COMMANDS = 200;
+    private static final int RESERVED_COMMANDS = 1_000;
 
     private final ServerWebSocket socket;
     private final ClientChannel channel;
     private final Bucket messages = messageLimit(0);
     private int unanswered;
+    private int commands;
     /**
      * Vert.x reports a socket as closed only once the client has confirmed. Until then it would send data after the
      * Close frame.
@@ -45,13 +49,47 @@ public class ClientWebSocket {
                 .build();
     }
 
+    /** Charges a message to the rate limit, or closes the socket and returns false. Valid commands are not charged. */
     public final boolean admitMessage() {
-        return messages.tryConsume(1);
+        if (messages.tryConsume(1)) {
+            return true;
+        }
+        beforeClosingForRate();
+        close(POLICY_VIOLATION, "RATE_LIMITED");
+        return false;
     }
 
-    /** Returns the last message's token to the rate limiter. Used for messages that are subject to a separate limit. */
-    public final void refundMessage() {
-        messages.addTokens(1);
+    /** Lets a protocol explain that the client has sent too many messages. */
+    protected void beforeClosingForRate() {}
+
+    /**
+     * Charges a message that was refused as invalid. A refusal for load is free, because closing the socket would lose
+     * the cancels that follow.
+     */
+    public final void chargeIfInvalid(final ApiError refusal) {
+        if (refusal.status() != 429 && refusal.status() != 503) {
+            admitMessage();
+        }
+    }
+
+    /** Counts a command as in flight until {@link #endCommand}, or throws OVERLOADED if there are too many. */
+    public final void beginCommand(final boolean reducesRisk) {
+        if (commands >= MAX_COMMANDS + (reducesRisk ? RESERVED_COMMANDS : 0)) {
+            throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
+        }
+        commands++;
+    }
+
+    public final void endCommand() {
+        commands--;
+    }
+
+    /**
+     * Whether a message is to be dropped because the gateway has closed the socket. An order would get no response, and
+     * would no longer belong to the socket's logical connection.
+     */
+    public final boolean ignores(final boolean reducesRisk) {
+        return isClosing && !reducesRisk;
     }
 
     /** Records activity from the client. */

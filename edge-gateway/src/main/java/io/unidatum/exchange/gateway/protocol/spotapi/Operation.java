@@ -13,4 +13,8 @@ import java.util.function.Function;
  *     {@link io.unidatum.exchange.gateway.api.ApiException}.
  */
 public record Operation(
-        Access access, boolean sendsCommand, Function<Request, CompletableFuture<? extends JsonNode>> work) {}
+        Access access, boolean sendsCommand, Function<Request, CompletableFuture<? extends JsonNode>> work) {
+    public boolean reducesRisk() {
+        return access == Access.CANCEL;
+    }
+}

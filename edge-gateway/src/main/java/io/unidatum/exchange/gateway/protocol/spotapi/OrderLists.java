@@ -73,7 +73,7 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
         parameters.rejectUnknown();
         final CompletableFuture<List<OrderRecord>> found = target.name().orderId() != 0
                 ? whole(request.account(), target)
-                : request.turn().afterEarlier(() -> whole(request.account(), target));
+                : request.turn().preferablyAfterEarlier(() -> whole(request.account(), target));
         return found.thenCompose(whole -> {
                     if (!whole.get(0)
                             .symbol()

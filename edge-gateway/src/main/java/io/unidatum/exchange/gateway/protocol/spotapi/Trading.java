@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.Cancellation;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
@@ -17,6 +18,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
@@ -25,6 +27,9 @@ import java.util.concurrent.CompletableFuture;
 /** Places, amends and cancels orders. Thread safe. */
 record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, OrderListJson lists) {
     private static final int MAX_CANCELLED = 1_000;
+
+    /** A mass cancel spends at most a quarter of its turn on the lookup, so that no later order passes it over. */
+    private static final int LOOKUP_SHARE = 4;
 
     CompletableFuture<JsonNode> place(final Request request) {
         final ParsedOrder wanted = wanted(request);
@@ -163,21 +168,29 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
         return request.turn().awaitEarlier().thenCompose(isCurrent -> cancelAll(request, instrument, isCurrent));
     }
 
-    /** Unless the read model is known to show all earlier requests, an empty list is no reason to skip the command. */
+    /** Reports that there was nothing to cancel only if the read model is known to show all earlier requests. */
     private CompletableFuture<JsonNode> cancelAll(
             final Request request, final Instrument instrument, final boolean isCurrent) {
         // Subtract one, because the query returns up to one order more than its limit.
         final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED - 1);
-        return core.readModel().orders(open, 0, core.readWait()).thenCompose(before -> {
-            if (isCurrent && before.orders().isEmpty()) {
-                throw rejected();
-            }
-            return core.commands()
-                    .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
-                    .thenCompose(receipt -> core.finder()
-                            .afterMassCancel(request.account(), before, receipt.sequence(), receipt.timeNs())
-                            .thenApply(this::cancelled));
-        });
+        // The orders are looked up only for the response, so neither a slow nor a stale view may prevent the cancel.
+        return core.readModel()
+                .orders(open, 0, core.readWait().dividedBy(LOOKUP_SHARE))
+                .exceptionally(failure -> new ReadModel.Orders(List.of(), 0, 0))
+                .thenCompose(before -> core.commands()
+                        .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
+                        .thenCompose(receipt -> {
+                            if (!before.orders().isEmpty()) {
+                                return core.finder()
+                                        .afterMassCancel(
+                                                request.account(), before, receipt.sequence(), receipt.timeNs());
+                            }
+                            if (isCurrent && (receipt.replayed() || AccountCommands.cancelledBy(receipt) == 0)) {
+                                throw rejected();
+                            }
+                            return CompletableFuture.completedFuture(List.<OrderRecord>of());
+                        }))
+                .thenApply(this::cancelled);
     }
 
     private JsonNode cancelled(final List<OrderRecord> orders) {

@@ -24,7 +24,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     static final short SUPERSEDED = 4001;
     static final short NO_PONG = 4002;
     static final short KEY_CHANGED = 4003;
-    private static final int MAX_COMMANDS = 100;
+    private static final int MAX_READ_WHILE_FULL = 200;
     private static final int MAX_UNANSWERED = 2;
 
     private final String id;
@@ -34,7 +34,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     private Caller caller;
     private LogicalConnection logical;
     private long fullSinceNs;
-    private int commands;
+    private int readWhileFull;
 
     /** Identifies a subscription. The interval is null except for candles. */
     record Key(Channel channel, String symbol, CandleInterval interval) {}
@@ -97,22 +97,23 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return account;
     }
 
-    /** Reserves a slot for an in-flight command. Returns false at the limit. */
-    boolean beginCommand() {
-        if (commands == MAX_COMMANDS) {
-            return false;
-        }
-        commands++;
-        return true;
+    @Override
+    protected void beforeClosingForRate() {
+        sendError(new ApiError(429, "RATE_LIMITED", "too many messages: send at most 50 a second"), null);
     }
 
-    void endCommand() {
-        commands--;
+    /**
+     * Counts a message that was read while the client was behind with its own reading, and returns whether to stop
+     * reading. That is put off, because a client that cannot keep up with a fast market must still be able to cancel.
+     */
+    boolean onReadWhileFull() {
+        return ++readWhileFull >= MAX_READ_WHILE_FULL;
     }
 
     /** Sends queued data now that the socket is writable again. */
     void onWritable() {
         fullSinceNs = 0;
+        readWhileFull = 0;
         account.onWritable();
         Subscription.catchUp(subscriptions.values().stream());
     }

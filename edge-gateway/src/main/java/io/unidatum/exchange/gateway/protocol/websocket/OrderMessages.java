@@ -18,6 +18,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -65,6 +66,10 @@ final class OrderMessages {
             return Arrays.stream(values()).map(Kind::text).collect(Collectors.joining(", "));
         }
 
+        boolean reducesRisk(final ObjectNode json) {
+            return this == CANCEL || this == CANCEL_ALL || this == BATCH && RiskReducingJson.isBatchOfCancels(json);
+        }
+
         private String text() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -80,9 +85,7 @@ final class OrderMessages {
     void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
         kind.fields.rejectUnknown(json);
         final CommandOrigin origin = origin(connection, json);
-        if (!connection.beginCommand()) {
-            throw ApiError.unavailable("OVERLOADED", "too many orders in flight on this socket: wait for responses");
-        }
+        connection.beginCommand(kind.reducesRisk(json));
         final Turn turn = connection.channel().commands().nextTurn(patience);
         final CompletableFuture<OrderService.Response> response;
         try {
@@ -92,7 +95,6 @@ final class OrderMessages {
             connection.endCommand();
             throw ex;
         }
-        connection.refundMessage();
         final Context loop = Vertx.currentContext();
         response.whenComplete((known, failure) -> loop.runOnContext(done -> {
             turn.close();

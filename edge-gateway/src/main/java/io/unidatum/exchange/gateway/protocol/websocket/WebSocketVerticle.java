@@ -243,7 +243,7 @@ public final class WebSocketVerticle extends VerticleBase {
                 return;
             }
             onText(connection, text);
-            if (socket.writeQueueFull()) {
+            if (socket.writeQueueFull() && connection.onReadWhileFull()) {
                 // Apply back pressure: stop reading requests until the client reads its responses.
                 socket.pause();
             }
@@ -272,24 +272,28 @@ public final class WebSocketVerticle extends VerticleBase {
     }
 
     private void onText(final Connection connection, final String text) {
-        if (!connection.admitMessage()) {
-            connection.sendError(
-                    new ApiError(429, "RATE_LIMITED", "too many messages: send at most 50 a second"), null);
-            connection.close(Connection.POLICY_VIOLATION, "RATE_LIMITED");
-            return;
-        }
         JsonNode id = null;
+        boolean isCharged = false;
         try {
             final ObjectNode json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
             id = ClientMessage.idOf(json);
-            final OrderMessages.Kind order = OrderMessages.Kind.of(ClientMessage.typeOf(json));
-            if (order == null) {
-                subscriptions.onMessage(connection, ClientMessage.of(json));
-            } else {
+            final String type = ClientMessage.typeOf(json);
+            final OrderMessages.Kind order = OrderMessages.Kind.of(type);
+            final boolean endsConnection = "logout".equals(type) && connection.logical() != null;
+            if (connection.ignores(order == null ? endsConnection : order.reducesRisk(json))) {
+                return;
+            }
+            isCharged = order == null && !endsConnection;
+            if (order != null) {
                 orders.onMessage(connection, order, json, id);
+            } else if (!isCharged || connection.admitMessage()) {
+                subscriptions.onMessage(connection, ClientMessage.of(json));
             }
         } catch (final ApiException ex) {
             connection.sendError(ex.error(), id);
+            if (!isCharged) {
+                connection.chargeIfInvalid(ex.error());
+            }
         }
     }
 
@@ -344,7 +348,7 @@ public final class WebSocketVerticle extends VerticleBase {
         if (other != null) {
             other.onHeartbeat();
         }
-        final String text = Json.text(Json.object().put("type", "heartbeat").put("time", Times.now()));
+        final String text = heartbeat();
         for (final Connection connection : List.copyOf(connections)) {
             if (connection.fullForNs(nowNs) > MAX_FULL_NS) {
                 drop(connection, Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
@@ -355,6 +359,13 @@ public final class WebSocketVerticle extends VerticleBase {
                 connection.ping();
             }
         }
+    }
+
+    /** A gateway that has lost the cluster still sends heartbeats, so they say that it is not healthy. */
+    private String heartbeat() {
+        final ObjectNode json = Json.object().put("type", "heartbeat").put("time", Times.now());
+        final String lateness = core.readModel().lateness();
+        return Json.text(lateness == null ? json : json.put("warning", lateness));
     }
 
     /** Releases the connection's resources immediately, because a dead client never completes the close handshake. */

@@ -18,8 +18,17 @@ public final class ClientSocket extends ClientWebSocket {
 
     private final boolean inMicroseconds;
 
-    /** Takes ownership of a socket. Its URL may select the time unit. */
+    /** Takes ownership of a socket, and charges each message to the rate limit. Its URL may select the time unit. */
     public ClientSocket(final ServerWebSocket socket, final Consumer<String> onText, final Runnable onClosed) {
+        this(socket, true, onText, onClosed);
+    }
+
+    /** Takes ownership of a socket. Unless {@code chargesAll}, the handler decides which messages to charge. */
+    public ClientSocket(
+            final ServerWebSocket socket,
+            final boolean chargesAll,
+            final Consumer<String> onText,
+            final Runnable onClosed) {
         super(socket, ClientChannel.of(socket));
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
         socket.setWriteQueueMaxSize(QUEUE_BYTES);
@@ -28,10 +37,8 @@ public final class ClientSocket extends ClientWebSocket {
         socket.closeHandler(done -> onClosed.run());
         socket.textMessageHandler(text -> {
             onActivity();
-            if (admitMessage()) {
+            if (!chargesAll || admitMessage()) {
                 onText.accept(text);
-            } else {
-                close(POLICY_VIOLATION, "RATE_LIMITED");
             }
         });
     }

@@ -60,7 +60,7 @@ public final class ApiClients {
     void open(final ServerWebSocket socket, final String address) {
         final boolean returnsLimits = !"false".equalsIgnoreCase(ClientSocket.parameter(socket, LIMITS));
         final ApiClient client = new ApiClient(address, returnsLimits, core);
-        client.socket(new ClientSocket(socket, text -> onText(client, text), () -> onClosed(client)));
+        client.socket(new ClientSocket(socket, false, text -> onText(client, text), () -> onClosed(client)));
         clients.add(client);
     }
 
@@ -68,10 +68,16 @@ public final class ApiClients {
         return clients.size();
     }
 
-    /** Pings all clients, and disconnects those whose subscription key has changed. */
+    /**
+     * Pings all clients, and disconnects those whose subscription key has changed. While the gateway is cut off from
+     * the cluster it disconnects all subscribers, because this protocol cannot warn them that events are missing.
+     */
     void ping() {
+        final boolean isCutOff = core.readModel().warning() != null;
         for (final ApiClient client : List.copyOf(clients)) {
-            if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
+            if (isCutOff && !client.subscriptions().isEmpty()) {
+                client.socket().close(ClientSocket.TRY_AGAIN_LATER, "NO_LEADER");
+            } else if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
                 client.socket().ping();
             } else {
                 client.socket().close(ClientSocket.TRY_AGAIN_LATER, "KEY_CHANGED");
@@ -96,18 +102,25 @@ public final class ApiClients {
 
     private void onText(final ApiClient client, final String text) {
         RequestInfo request = new RequestInfo(null, client.returnsLimits(), 0);
+        boolean isCharged = false;
         try {
             final ObjectNode json = Json.parseObject(text.getBytes(StandardCharsets.UTF_8));
-            final String method = json.path("method").asText();
+            final String named = json.path("method").asText();
+            final String method = named.startsWith(VERSION) ? named.substring(VERSION.length()) : named;
+            final Operation operation = operations.byMethod(method);
+            isCharged = operation == null || !operation.sendsCommand();
+            if (client.socket().ignores(operation != null && operation.reducesRisk())
+                    || isCharged && !client.socket().admitMessage()) {
+                return;
+            }
             final ObjectNode parameters = json.get("params") instanceof ObjectNode given ? given : Json.object();
             request = new RequestInfo(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
-            onRequest(
-                    client,
-                    request,
-                    method.startsWith(VERSION) ? method.substring(VERSION.length()) : method,
-                    parameters);
+            onRequest(client, request, method, parameters);
         } catch (final ApiException ex) {
             client.refuse(request, Refusal.of(ex.error()));
+            if (!isCharged) {
+                client.socket().chargeIfInvalid(ex.error());
+            }
         }
     }
 
@@ -150,23 +163,37 @@ public final class ApiClients {
         parameters.text(LIMITS);
         final Signatures.Signed signed =
                 operation.access() == Access.PUBLIC ? null : callerOf(client, parameters, given);
-        final Turn turn =
-                operation.sendsCommand() ? client.socket().channel().commands().nextTurn(core.readWait()) : Turn.NONE;
+        final Turn turn = begin(client, operation);
         final CompletableFuture<? extends JsonNode> response;
         try {
             response = operations.execute(operation, new Request(parameters, signed, turn, command -> {}));
         } catch (final RuntimeException ex) {
-            turn.close();
+            finish(client, turn);
             throw ex;
         }
         final RequestInfo counted =
                 operation.access() == Access.TRADE ? request.by(signed.caller().account()) : request;
         response.whenCompleteAsync(
                 (result, failure) -> {
-                    turn.close();
+                    finish(client, turn);
                     onResponse(client, counted, result, failure);
                 },
                 loop);
+    }
+
+    private Turn begin(final ApiClient client, final Operation operation) {
+        if (!operation.sendsCommand()) {
+            return Turn.NONE;
+        }
+        client.socket().beginCommand(operation.reducesRisk());
+        return client.socket().channel().commands().nextTurn(core.readWait());
+    }
+
+    private static void finish(final ApiClient client, final Turn turn) {
+        if (turn != Turn.NONE) {
+            turn.close();
+            client.socket().endCommand();
+        }
     }
 
     private static void onResponse(
