@@ -114,6 +114,11 @@ final class Feed implements MarketListener {
         return isTaken;
     }
 
+    @Override
+    public void onRenumbered(final Market market) {
+        orders.onRenumbered(market);
+    }
+
     private boolean sendUpdate(final Market market) {
         if (!live) {
             return true;

@@ -1,5 +1,8 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.market.PriceLevels;
+import io.unidatum.exchange.client.market.RestingOrder;
+import io.unidatum.exchange.client.market.TouchedLevels;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
@@ -10,14 +13,13 @@ import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatEncoder;
 import io.unidatum.exchange.sbe.marketdata.OrderBookEncoder;
 import io.unidatum.exchange.sbe.marketdata.TickerEncoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes feed messages into a single reused buffer. Not thread safe. */
 final class FeedEncoder {
     /** Maximum number of levels in one update. */
-    static final int MAX_UPDATE_LEVELS = 4_000;
+    static final int MAX_UPDATE_LEVELS = TouchedLevels.MAX_SIZE;
 
     private static final Side[] SIDES = {Side.BUY, Side.SELL};
     private static final int BUFFER_LENGTH = FeedLayout.TERM_LENGTH / 8;
@@ -38,8 +40,8 @@ final class FeedEncoder {
 
     /** Encodes a book snapshot and returns its length. */
     int snapshot(final Market market) {
-        final BookSide bids = market.bids();
-        final BookSide asks = market.asks();
+        final PriceLevels bids = market.bids();
+        final PriceLevels asks = market.asks();
         final int bidLevels = Math.min(bids.size(), FeedLayout.MAX_SNAPSHOT_LEVELS);
         final int askLevels = Math.min(asks.size(), FeedLayout.MAX_SNAPSHOT_LEVELS);
         final boolean truncated = bidLevels < bids.size() || askLevels < asks.size();
@@ -77,21 +79,25 @@ final class FeedEncoder {
                 .status(market.status())
                 .statusUntil(market.statusUntil());
         final BookUpdateEncoder.LevelsEncoder levels = update.levelsCount(market.touchedLevels());
-        encodeTouched(levels, market.touchedBids(), market.bids(), Side.BUY);
-        encodeTouched(levels, market.touchedAsks(), market.asks(), Side.SELL);
+        encodeTouched(levels, market.touched(Side.BUY), market.bids(), Side.BUY);
+        encodeTouched(levels, market.touched(Side.SELL), market.asks(), Side.SELL);
         return MessageHeaderEncoder.ENCODED_LENGTH + update.encodedLength();
     }
 
     /** Encodes a snapshot of the published orders on both sides, and returns the message's length. */
     int orderSnapshot(final Market market, final long sequence, final long time) {
         final OrderBookEncoder.OrdersEncoder group = orders(market, BooleanType.TRUE, 0, sequence, time)
-                .ordersCount(
-                        market.bidOrders().windowSize() + market.askOrders().windowSize());
+                .ordersCount(market.orders(Side.BUY).windowSize()
+                        + market.orders(Side.SELL).windowSize());
         for (final Side side : SIDES) {
-            for (RestingOrder order = market.orders(side).first();
-                    order != null && order.isInWindow;
-                    order = order.next) {
-                encode(group, order, side);
+            RestingOrder order = market.orders(side).first();
+            for (int i = 0; i < market.orders(side).windowSize(); i++) {
+                group.next()
+                        .publicId(order.publicId())
+                        .price(order.price())
+                        .quantity(order.displayed())
+                        .side(side);
+                order = order.behind();
             }
         }
         return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
@@ -101,14 +107,14 @@ final class FeedEncoder {
     int orderUpdate(final Market market, final long previousSequence) {
         final OrderBookEncoder.OrdersEncoder group = orders(
                         market, BooleanType.FALSE, previousSequence, market.sequence(), market.time())
-                .ordersCount(market.bidOrders().changes() + market.askOrders().changes());
+                .ordersCount(market.orders(Side.BUY).changes().count()
+                        + market.orders(Side.SELL).changes().count());
         for (final Side side : SIDES) {
-            final List<RestingOrder> touched = market.orders(side).touched();
-            for (int i = 0; i < touched.size(); i++) {
-                if (touched.get(i).shown() != touched.get(i).published) {
-                    encode(group, touched.get(i), side);
-                }
-            }
+            market.orders(side).changes().forEach((publicId, price, quantity) -> group.next()
+                    .publicId(publicId)
+                    .price(price)
+                    .quantity(quantity)
+                    .side(side));
         }
         return MessageHeaderEncoder.ENCODED_LENGTH + orders.encodedLength();
     }
@@ -175,18 +181,10 @@ final class FeedEncoder {
                 .snapshot(isSnapshot);
     }
 
-    private static void encode(final OrderBookEncoder.OrdersEncoder group, final RestingOrder order, final Side side) {
-        group.next()
-                .publicId(order.publicId)
-                .price(order.price)
-                .quantity(order.shown())
-                .side(side);
-    }
-
     private static void encodeTouched(
             final BookUpdateEncoder.LevelsEncoder levels,
             final TouchedLevels touched,
-            final BookSide book,
+            final PriceLevels book,
             final Side side) {
         for (int i = 0; i < touched.size(); i++) {
             final long price = touched.price(i);

@@ -1,8 +1,10 @@
 package io.unidatum.exchange.marketdata;
 
 import io.aeron.Publication;
+import io.unidatum.exchange.client.market.WindowChanges;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -34,27 +36,35 @@ final class OrderFeed {
         sentById.clear();
     }
 
+    /** Replaces a market's next update by a snapshot. Receivers would ignore one at the sequence that they have. */
+    void onRenumbered(final Market market) {
+        sentById.computeIfAbsent(market.instrumentId(), id -> new Sent()).isRenumbered = true;
+    }
+
     /** Publishes a market's changes. Returns false if back pressure defers them. */
     boolean publish(final Market market) {
         final Sent sent = sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
-        final OrderQueue bids = market.bidOrders();
-        final OrderQueue asks = market.askOrders();
-        final boolean mayWait = bids.touched().size() + asks.touched().size() <= MAX_WAITING;
+        final WindowChanges bids = market.orders(Side.BUY).changes();
+        final WindowChanges asks = market.orders(Side.SELL).changes();
+        final boolean mayWait = bids.touched() + asks.touched() <= MAX_WAITING;
         if (hasReceivers && mayWait && Feed.isBackPressured(publication)) {
             hasPendingChanges = true;
             return false;
         }
-        if (sent.status != market.status() || bids.changes() + asks.changes() > 0) {
-            if (hasReceivers && !offer(encoder.orderUpdate(market, sent.sequence)) && mayWait) {
+        if (sent.status != market.status()
+                || bids.count() + asks.count() > 0
+                || sent.isRenumbered && market.sequence() > sent.sequence) {
+            if (hasReceivers && !offer(encodeChanges(market, sent)) && mayWait) {
                 hasPendingChanges = true;
                 return false;
             }
+            sent.isRenumbered = false;
             sent.status = market.status();
             sent.sequence = market.sequence();
             sent.time = market.time();
         }
-        bids.flush();
-        asks.flush();
+        bids.clear();
+        asks.clear();
         return true;
     }
 
@@ -89,12 +99,19 @@ final class OrderFeed {
         }
     }
 
+    private int encodeChanges(final Market market, final Sent sent) {
+        return sent.isRenumbered
+                ? encoder.orderSnapshot(market, market.sequence(), market.time())
+                : encoder.orderUpdate(market, sent.sequence);
+    }
+
     private boolean offer(final int length) {
         return Feed.offer(publication, encoder.buffer(), length);
     }
 
     private static final class Sent {
         private InstrumentStatus status;
+        private boolean isRenumbered;
         private long sequence;
         private long time;
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.market.PriceLevels;
 import io.unidatum.exchange.protocol.FeedLayout;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -36,8 +37,8 @@ final class SnapshotSchedule {
      */
     private record Coverage(long sequence, boolean isTruncated, long worstBid, long worstAsk) {
         static Coverage of(final Market market) {
-            final BookSide bids = market.bids();
-            final BookSide asks = market.asks();
+            final PriceLevels bids = market.bids();
+            final PriceLevels asks = market.asks();
             return new Coverage(
                     market.sequence(),
                     bids.size() > MAX_LEVELS || asks.size() > MAX_LEVELS,
@@ -106,7 +107,7 @@ final class SnapshotSchedule {
         return 1 + (total - 1) / REPEATED_LEVELS_PER_ROUND;
     }
 
-    private static int levels(final BookSide side) {
+    private static int levels(final PriceLevels side) {
         return Math.min(side.size(), MAX_LEVELS);
     }
 }

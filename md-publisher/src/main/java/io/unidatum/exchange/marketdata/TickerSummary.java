@@ -1,5 +1,7 @@
 package io.unidatum.exchange.marketdata;
 
+import io.unidatum.exchange.client.market.PriceLevels;
+
 /** An instrument's best prices, last trade and 24-hour statistics. Missing prices and quantities are 0. */
 record TickerSummary(
         long bestBid,
@@ -11,8 +13,8 @@ record TickerSummary(
         WindowSummary window) {
 
     static TickerSummary of(final Market market) {
-        final BookSide bids = market.bids();
-        final BookSide asks = market.asks();
+        final PriceLevels bids = market.bids();
+        final PriceLevels asks = market.asks();
         return new TickerSummary(
                 bids.size() == 0 ? 0 : bids.price(0),
                 bids.size() == 0 ? 0 : bids.quantity(0),

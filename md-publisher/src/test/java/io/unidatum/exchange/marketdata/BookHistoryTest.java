@@ -4,6 +4,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.market.RestingOrder;
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -160,11 +161,13 @@ class BookHistoryTest implements JournalHandler, MarketListener {
         final List<DisplayedBooks.Order> orders = new ArrayList<>();
         final Set<Long> ids = new HashSet<>();
         for (final Side side : List.of(Side.BUY, Side.SELL)) {
-            for (RestingOrder order = market.orders(side).first(); order != null; order = order.next) {
-                orders.add(new DisplayedBooks.Order(side, order.price, order.quantity));
-                assertThat(ids.add(order.publicId)).isTrue();
-                assertThat(order.previous.price != order.price || order.previous.publicId < order.publicId)
+            RestingOrder ahead = new RestingOrder();
+            for (RestingOrder order = market.orders(side).first(); order != null; order = order.behind()) {
+                orders.add(new DisplayedBooks.Order(side, order.price(), order.displayed()));
+                assertThat(ids.add(order.publicId())).isTrue();
+                assertThat(ahead.price() != order.price() || ahead.publicId() < order.publicId())
                         .isTrue();
+                ahead = order;
             }
         }
         return orders;

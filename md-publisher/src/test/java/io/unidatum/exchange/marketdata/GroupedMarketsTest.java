@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.journal.FrameReader;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.history.GroupedHistory;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.property.Property;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -78,8 +79,8 @@ class GroupedMarketsTest {
         public boolean onBookChange(final Market market) {
             keep(encoder.update(market));
             keep(encoder.orderUpdate(market, market.flushedSequence()));
-            market.bidOrders().flush();
-            market.askOrders().flush();
+            market.orders(Side.BUY).changes().clear();
+            market.orders(Side.SELL).changes().clear();
             return true;
         }
 

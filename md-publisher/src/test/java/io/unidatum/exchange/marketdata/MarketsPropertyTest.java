@@ -4,6 +4,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.market.PriceLevels;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ class MarketsPropertyTest {
         }
     }
 
-    static Map<Long, ModelExchange.Level> levels(final BookSide side) {
+    static Map<Long, ModelExchange.Level> levels(final PriceLevels side) {
         final Map<Long, ModelExchange.Level> levels = new LinkedHashMap<>();
         for (int depth = 0; depth < side.size(); depth++) {
             levels.put(side.price(depth), new ModelExchange.Level(side.quantity(depth), side.orderCount(depth)));

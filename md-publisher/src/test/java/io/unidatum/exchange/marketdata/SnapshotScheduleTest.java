@@ -64,7 +64,7 @@ class SnapshotScheduleTest {
 
     private static void change(final Market market, final long price, final int orders) {
         market.onBookEvent(market.sequence() + 1, 0);
-        market.side(Side.BUY).change(price, orders, orders);
+        market.changeLevel(Side.BUY, price, orders, orders);
     }
 
     private List<Market> round() {

@@ -2,6 +2,8 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.market.Book;
+import io.unidatum.exchange.client.market.BookBuilder;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.Arrays;
@@ -62,6 +64,11 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return this;
     }
 
+    /** The public books, whose orders are this view's. They are flushed at the end of a frame. */
+    public BookBuilder<Book> books() {
+        return state.books;
+    }
+
     /** Empties the view and releases its memory. The header of a state image has the same effect. */
     public void clear() {
         state.clear();
@@ -76,12 +83,26 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
             final int blockLength,
             final int version) {
         image.onMessage(templateId, buffer, offset, blockLength, version);
+        state.books.onSnapshotMessage(templateId, buffer, offset, blockLength, version);
         state.history.trim();
         betweenCommands = true;
     }
 
     @Override
     public void onEvent(
+            final long sequence,
+            final long time,
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int blockLength,
+            final int version) {
+        state.books.onEvent(time, templateId, buffer, offset, blockLength, version);
+        onEventWithoutBook(sequence, time, templateId, buffer, offset, blockLength, version);
+    }
+
+    /** Applies an event to everything but the books, which accept their events only without gaps. */
+    void onEventWithoutBook(
             final long sequence,
             final long time,
             final int templateId,
@@ -111,6 +132,9 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     @Override
     public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         state.sequence = lastSequence;
+        if (betweenCommands || state.books.hasManyChanges()) {
+            state.books.flush();
+        }
         events.listener().onFrameEnd(lastSequence);
         // A large command must not grow the cache beyond its budget either.
         state.history.trim();

@@ -8,6 +8,9 @@ public interface ExchangeViewListener {
     /** An order was accepted, triggered, filled, amended, reduced or closed. */
     default void onOrder(final OrderView order) {}
 
+    /** An order, or its next iceberg slice, has joined the book under a new public id. No {@link #onOrder} follows. */
+    default void onRested(final OrderView order) {}
+
     /** An order has a new fill; {@link #onOrder} follows. */
     default void onFill(final OrderView order, final FillView fill) {}
 

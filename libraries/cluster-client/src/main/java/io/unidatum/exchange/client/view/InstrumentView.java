@@ -10,7 +10,7 @@ public final class InstrumentView {
     private final int quoteAsset;
     private final long tickSize;
     private final long lotSize;
-    private final RestingOrders resting = new RestingOrders();
+    private RestingOrders resting;
     private long maxOrderQuantity;
     private int protectionBand;
     private int collar;
@@ -117,6 +117,10 @@ public final class InstrumentView {
 
     public RestingOrders resting() {
         return resting;
+    }
+
+    void resting(final RestingOrders orders) {
+        this.resting = orders;
     }
 
     void status(final InstrumentStatus newStatus, final long until) {

@@ -27,12 +27,12 @@ final class OrderEvents {
 
     void onRested(final OrderRestedDecoder rested) {
         changes.bookChanged(rested.instrumentId(), rested.instrumentSequence());
-        onDisplayed(rested.orderId(), rested.quantity());
+        onDisplayed(rested.orderId());
     }
 
     void onRefilled(final OrderRefilledDecoder refilled) {
         changes.bookChanged(refilled.instrumentId(), refilled.instrumentSequence());
-        onDisplayed(refilled.orderId(), refilled.quantity());
+        onDisplayed(refilled.orderId());
     }
 
     void onAccepted(final OrderAcceptedDecoder accepted) {
@@ -56,12 +56,11 @@ final class OrderEvents {
                 order.account(), order.instrumentId(), order.side(), accepted.available(), accepted.held());
     }
 
-    /** Moves an order to the back of its price level, with the given displayed quantity. */
-    private void onDisplayed(final long orderId, final long displayed) {
+    private void onDisplayed(final long orderId) {
         final OrderView order = state.orders.get(orderId);
         if (order != null) {
-            state.restingOrders(order).rest(order, displayed);
             order.touched(changes.time, changes.sequence);
+            changes.listener.onRested(order);
         }
     }
 
@@ -114,12 +113,7 @@ final class OrderEvents {
         if (order != null) {
             final boolean keepsPriority = amended.priorityKept() == BooleanType.TRUE;
             if (!keepsPriority) {
-                state.restingOrders(order).remove(order);
                 chargeAmended(order, amended);
-            } else if (amended.instrumentSequence() != 0) {
-                final long displayed = amended.newDisplayed();
-                order.displayed(
-                        displayed == OrderAmendedDecoder.newDisplayedNullValue() ? amended.newLeaves() : displayed);
             }
             if (order.isPending() && !keepsPriority) {
                 order.wake(changes.sequence);
@@ -155,7 +149,6 @@ final class OrderEvents {
         final OrderView order = state.orders.get(reduced.orderId());
         if (order != null) {
             order.terms(order.price(), order.quantity() - reduced.quantity(), reduced.leaves());
-            order.displayed(order.displayed() - reduced.displayedQuantity());
             order.touched(changes.time, changes.sequence);
             changes.listener.onReduced(order, reduced.quantity());
             changes.listener.onOrder(order);

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.client.market.RestingOrder;
 import io.unidatum.exchange.protocol.ExitOptions;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -20,11 +21,9 @@ import java.util.List;
  * <p>A gateway holds millions of these. Enums are therefore stored as their one-byte wire values, rare terms are
  * allocated on demand, and the collections that contain an order link it directly.
  */
-public final class OrderView {
+public final class OrderView extends RestingOrder {
     OrderView previousInAccount;
     OrderView nextInAccount;
-    OrderView previousInLevel;
-    OrderView nextInLevel;
     OrderView nextWithSameHash;
     /** Null unless the order is closed or has cached fills. */
     OrderHistory history;
@@ -37,10 +36,8 @@ public final class OrderView {
     private final byte timeInForce;
     private final String clientOrderId;
     private final long acceptedTime;
-    private long price;
     private long quantity;
     private long leaves;
-    private long displayed;
     private long filledQuantity;
     private long filledNotional;
     private long fee;
@@ -124,15 +121,6 @@ public final class OrderView {
         return acceptedTime;
     }
 
-    /**
-     * The order's limit price, or the protection price if it is a market order or becomes one once triggered.
-     *
-     * @return 10<sup>-8</sup> quote per base.
-     */
-    public long price() {
-        return price;
-    }
-
     /** The total quantity, in units of 10<sup>-8</sup> base. */
     public long quantity() {
         return quantity;
@@ -141,11 +129,6 @@ public final class OrderView {
     /** The quantity that is still open, in units of 10<sup>-8</sup> base; 0 once the order is closed. */
     public long leaves() {
         return leaves;
-    }
-
-    /** The quantity that the book shows, in units of 10<sup>-8</sup> base; 0 if the order does not rest. */
-    public long displayed() {
-        return displayed;
     }
 
     /** The quantity filled so far, in units of 10<sup>-8</sup> base. */
@@ -263,7 +246,7 @@ public final class OrderView {
     }
 
     void terms(final long newPrice, final long newQuantity, final long newLeaves) {
-        this.price = newPrice;
+        price(newPrice);
         this.quantity = newQuantity;
         this.leaves = newLeaves;
     }
@@ -272,10 +255,6 @@ public final class OrderView {
         if (key != chargedKey()) {
             ownExtras().chargedKey = key;
         }
-    }
-
-    void displayed(final long newDisplayed) {
-        this.displayed = newDisplayed;
     }
 
     void flags(final SelfTradePrevention prevention, final OrderFlagsDecoder newFlags) {
@@ -303,7 +282,7 @@ public final class OrderView {
 
     void trigger(final long atStopPrice, final long newPrice, final long time) {
         stopPrice(atStopPrice);
-        this.price = newPrice;
+        price(newPrice);
         this.waiting = false;
         ownExtras().triggeredTime = time;
     }

@@ -81,13 +81,13 @@ public final class ReferenceDataFilter implements JournalHandler, SnapshotMessag
                     FeeTierChangedDecoder.TEMPLATE_ID,
                     AssetCreatedDecoder.TEMPLATE_ID,
                     InstrumentCreatedDecoder.TEMPLATE_ID,
-                    InstrumentRulesChangedDecoder.TEMPLATE_ID,
-                    InstrumentStatusChangedDecoder.TEMPLATE_ID,
                     PrincipalChangedDecoder.TEMPLATE_ID,
                     WithdrawalRulesChangedDecoder.TEMPLATE_ID,
                     VolumeTierChangedDecoder.TEMPLATE_ID,
                     MarketFeesChangedDecoder.TEMPLATE_ID ->
                 view.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
+            case InstrumentRulesChangedDecoder.TEMPLATE_ID, InstrumentStatusChangedDecoder.TEMPLATE_ID ->
+                view.onEventWithoutBook(sequence, time, templateId, buffer, offset, blockLength, version);
             case TradeDecoder.TEMPLATE_ID -> {
                 trade.wrap(buffer, offset, blockLength, version);
                 view.instrument((int) trade.instrumentId()).lastPrice(trade.price());

@@ -101,7 +101,6 @@ final class TradeEvents {
         if (order != null) {
             order.fill(fill, leaves);
             state.addFill(order, fill);
-            state.restingOrders(order).traded(order, trade.quantity());
             order.touched(changes.time, changes.sequence);
             if (leaves == 0) {
                 state.close(order);

@@ -251,10 +251,6 @@ final class ViewImage {
         }
         view.touched(state.time, state.sequence);
         state.open(view);
-        if (order.place() == OrderPlace.BOOK || order.place() == OrderPlace.NULL_VAL) {
-            final long visible = zeroIfNull(order.visible());
-            state.restingOrders(view).rest(view, visible == 0 ? view.leaves() : visible);
-        }
     }
 
     private void onListed(final ListedOrderStateDecoder part) {

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.client.market.Book;
+import io.unidatum.exchange.client.market.BookBuilder;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.OrderListing;
@@ -33,6 +35,7 @@ final class ViewState {
     final ShardedMap<ApiKeyView> apiKeys = new ShardedMap<>();
     final Long2ObjectHashMap<Map<Integer, SpendingView>> spending = new Long2ObjectHashMap<>();
     final ShardedMap<OrderView> orders = new ShardedMap<>();
+    final BookBuilder<Book> books = new BookBuilder<>(Book::new, orders::get);
     final ClientIdIndex ordersByClientId = new ClientIdIndex();
     final ShardedMap<AccountView> accounts = new ShardedMap<>();
     private final long[] counts = new long[Resource.values().length];
@@ -65,6 +68,7 @@ final class ViewState {
         principals.clear();
         apiKeys.clear();
         spending.clear();
+        books.clear();
         orders.clear();
         ordersByClientId.clear();
         accounts.clear();
@@ -109,6 +113,7 @@ final class ViewState {
     }
 
     void put(final InstrumentView instrument) {
+        instrument.resting(new RestingOrders(books, instrument.instrumentId()));
         instruments.put(instrument.instrumentId(), instrument);
         instrumentsBySymbol.put(instrument.symbol(), instrument);
     }
@@ -177,10 +182,6 @@ final class ViewState {
         count(Resource.ORDERS, 1);
     }
 
-    RestingOrders restingOrders(final OrderView order) {
-        return instruments.get(order.instrumentId()).resting();
-    }
-
     void addFill(final OrderView order, final FillView fill) {
         final OrderHistory entry = historyOf(order);
         entry.add(fill);
@@ -200,7 +201,6 @@ final class ViewState {
     }
 
     void close(final OrderView order) {
-        restingOrders(order).remove(order);
         count(Resource.ORDERS, -1);
         final OrderHistory entry = historyOf(order);
         history.touch(entry, entry.size());

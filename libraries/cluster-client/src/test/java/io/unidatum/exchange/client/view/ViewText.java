@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.view;
 
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.SpecialTerms;
 import io.unidatum.exchange.protocol.TradingVolume;
@@ -38,8 +39,11 @@ public final class ViewText {
                         .resting()
                         .visit(
                                 side,
-                                order -> lines.add(
-                                        "  " + side + " " + order.orderId() + " displays " + order.displayed()));
+                                order ->
+                                        lines.add("  " + side + " " + order.orderId() + " displays " + order.displayed()
+                                                + (view.encodingVersion() < EncodingVersions.GROUPS
+                                                        ? ""
+                                                        : " as " + order.publicId())));
             }
         }
         for (final AccountView account : view.accounts()) {

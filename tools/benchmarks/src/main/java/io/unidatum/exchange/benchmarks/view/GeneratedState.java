@@ -98,6 +98,7 @@ final class GeneratedState {
                 .price(1_000 + index / MARKETS % levels)
                 .quantity(1)
                 .leaves(1)
+                .visible(1)
                 .clientOrderId(new UUID(0, index).toString())
                 .place(OrderPlace.BOOK));
     }
@@ -108,10 +109,14 @@ final class GeneratedState {
         event.side(Side.BUY)
                 .status(OrderStatus.CANCELLED)
                 .reason(CancelReason.MASS_CANCEL)
+                .displayedQuantity(1)
                 .available(1);
         for (int index = 0; index < orders; index++) {
             final long sequence = index + 1;
-            event.orderId(index + 1).account(account(index)).instrumentId(market(index));
+            event.orderId(index + 1)
+                    .account(account(index))
+                    .instrumentId(market(index))
+                    .instrumentSequence(index / MARKETS + 1);
             view.onEvent(
                     sequence, 1, event.sbeTemplateId(), buffer, 0, event.sbeBlockLength(), event.sbeSchemaVersion());
             if (sequence == orders) {

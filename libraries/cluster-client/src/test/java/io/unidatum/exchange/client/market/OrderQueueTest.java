@@ -1,4 +1,4 @@
-package io.unidatum.exchange.marketdata;
+package io.unidatum.exchange.client.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,14 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OrderQueueTest {
-    private final BookSide levels = new BookSide(Side.SELL);
+    private final PriceLevels levels = new PriceLevels(Side.SELL);
     private final OrderQueue queue = new OrderQueue(levels);
     private final List<RestingOrder> resting = new ArrayList<>();
     private final Map<Long, Long> received = new HashMap<>();
     private long lastId;
+
+    @BeforeEach
+    void recordChanges() {
+        queue.recordChanges(true);
+    }
 
     @Test
     void changesLeadToTheBestOrdersOfASortedListWhileTheBookOutgrowsTheWindowAndEmpties() {
@@ -28,7 +34,7 @@ class OrderQueueTest {
                 add(1 + random.nextInt(400), 1 + random.nextInt(5));
             } else {
                 final int index = random.nextInt(resting.size());
-                take(index, random.nextInt(4) == 0 ? random.nextInt(2) : resting.get(index).quantity);
+                take(index, random.nextInt(4) == 0 ? random.nextInt(2) : resting.get(index).displayed);
             }
             if (random.nextInt(40) == 0) {
                 receive();
@@ -37,7 +43,7 @@ class OrderQueueTest {
                                 .sorted(Comparator.<RestingOrder>comparingLong(order -> order.price)
                                         .thenComparingLong(order -> order.publicId))
                                 .limit(FeedLayout.MAX_ORDERS)
-                                .collect(Collectors.toMap(order -> order.publicId, order -> order.quantity)));
+                                .collect(Collectors.toMap(order -> order.publicId, order -> order.displayed)));
             }
         }
     }
@@ -47,23 +53,27 @@ class OrderQueueTest {
         for (int i = 0; i < 1_000_000; i++) {
             add(100 + i / 1_000, 1);
         }
-        assertThat(queue.touched()).hasSize(FeedLayout.MAX_ORDERS);
+        assertThat(queue.changes().touched()).isEqualTo(FeedLayout.MAX_ORDERS);
         receive();
 
         take(500_000, 1);
-        assertThat(queue.touched()).isEmpty();
+        assertThat(queue.changes().touched()).isZero();
         add(99, 1);
-        assertThat(queue.touched()).extracting(order -> order.publicId).containsExactly(1_000_001L, 1_000L);
+        final List<Long> changed = new ArrayList<>();
+        queue.changes().forEach((id, price, quantity) -> changed.add(id));
+        assertThat(changed).containsExactly(1_000_001L, 1_000L);
     }
 
     private void add(final long price, final long quantity) {
         levels.change(price, quantity, 1);
-        resting.add(queue.add(++lastId, price, quantity));
+        final RestingOrder order = new RestingOrder();
+        queue.add(order, ++lastId, price, quantity);
+        resting.add(order);
     }
 
     private void take(final int index, final long quantity) {
         final RestingOrder order = resting.get(index);
-        final boolean isAll = quantity == order.quantity;
+        final boolean isAll = quantity == order.displayed;
         levels.change(order.price, -quantity, isAll ? -1 : 0);
         if (isAll) {
             resting.remove(index);
@@ -72,11 +82,9 @@ class OrderQueueTest {
     }
 
     private void receive() {
-        for (final RestingOrder order : queue.touched()) {
-            if (order.shown() != order.published) {
-                received.compute(order.publicId, (id, before) -> order.shown() == 0 ? null : order.shown());
-            }
-        }
-        queue.flush();
+        queue.changes()
+                .forEach((id, price, quantity) ->
+                        received.compute(id, (key, before) -> quantity == 0 ? null : quantity));
+        queue.changes().clear();
     }
 }

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.marketdata;
+package io.unidatum.exchange.client.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class BookSideTest {
+class PriceLevelsTest {
     private static final int LEVELS = 6_000;
 
     @ParameterizedTest
     @EnumSource(names = {"BUY", "SELL"})
     void shouldMatchASortedSetWhilePagesSplitAndMerge(final Side side) {
         final Random random = new Random(Seeds.seed());
-        final BookSide levels = new BookSide(side);
+        final PriceLevels levels = new PriceLevels(side);
         final OrderQueue queue = new OrderQueue(levels);
         final TreeSet<Long> prices =
                 new TreeSet<>(side == Side.BUY ? Comparator.<Long>reverseOrder() : Comparator.<Long>naturalOrder());
@@ -31,7 +31,9 @@ class BookSideTest {
                 final long price = 1 + random.nextInt(10 * LEVELS);
                 if (prices.add(price)) {
                     levels.change(price, price, 1);
-                    orders.add(queue.add(price, price, price));
+                    final RestingOrder order = new RestingOrder();
+                    queue.add(order, price, price, price);
+                    orders.add(order);
                 }
             }
             assertSame(prices, levels, queue);
@@ -40,16 +42,15 @@ class BookSideTest {
             while (orders.size() > remaining) {
                 final RestingOrder order = orders.remove(orders.size() - 1);
                 prices.remove(order.price);
-                levels.change(order.price, -order.quantity, -1);
-                queue.take(order, order.quantity);
+                levels.change(order.price, -order.displayed, -1);
+                queue.take(order, order.displayed);
             }
-            queue.flush();
             assertSame(prices, levels, queue);
             assertThat(levels.pageCount()).isLessThanOrEqualTo(1 + 4 * remaining / LevelPage.CAPACITY);
         }
     }
 
-    private static void assertSame(final TreeSet<Long> prices, final BookSide levels, final OrderQueue queue) {
+    private static void assertSame(final TreeSet<Long> prices, final PriceLevels levels, final OrderQueue queue) {
         final List<Long> byDepth = new ArrayList<>();
         for (int depth = 0; depth < levels.size(); depth++) {
             byDepth.add(levels.price(depth));

@@ -1,8 +1,8 @@
-package io.unidatum.exchange.marketdata;
+package io.unidatum.exchange.client.market;
 
 import java.util.Arrays;
 
-/** A run of neighbouring price levels of a {@link BookSide}, in parallel arrays sorted by key. */
+/** A run of neighbouring price levels of a {@link PriceLevels}, in parallel arrays sorted by key. */
 final class LevelPage {
     static final int CAPACITY = 256;
 

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.marketdata;
+package io.unidatum.exchange.client.market;
 
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.List;
  * price, and are split into pages, so that a change moves at most one page of them however deep the book is. Access by
  * depth walks the pages from the best one, and is meant for the top of the book. Not thread safe.
  */
-final class BookSide {
+public final class PriceLevels {
     /**
      * Neighbouring pages are merged when their combined number of levels falls to this size. It is below a page's
      * capacity, so that the merged page does not have to be split again immediately.
@@ -27,12 +27,12 @@ final class BookSide {
     private int pageIndex;
     private int index;
 
-    BookSide(final Side side) {
+    PriceLevels(final Side side) {
         sign = side == Side.BUY ? 1 : -1;
         pages.add(new LevelPage());
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
@@ -41,30 +41,30 @@ final class BookSide {
     }
 
     /** Price of the level at {@code depth}, where 0 is the best level. */
-    long price(final int depth) {
+    public long price(final int depth) {
         seekDepth(depth);
         return sign * page.keys[index];
     }
 
     /** Displayed quantity of the level at {@code depth}, where 0 is the best level. */
-    long quantity(final int depth) {
+    public long quantity(final int depth) {
         seekDepth(depth);
         return page.quantities[index];
     }
 
     /** Number of orders in the level at {@code depth}, where 0 is the best level. */
-    int orderCount(final int depth) {
+    public int orderCount(final int depth) {
         seekDepth(depth);
         return page.orderCounts[index];
     }
 
     /** Displayed quantity at a price; 0 if there is no such level. */
-    long quantityAt(final long price) {
+    public long quantityAt(final long price) {
         return seekPrice(price) ? page.quantities[index] : 0;
     }
 
     /** Number of orders at a price; 0 if there is no such level. */
-    int orderCountAt(final long price) {
+    public int orderCountAt(final long price) {
         return seekPrice(price) ? page.orderCounts[index] : 0;
     }
 
