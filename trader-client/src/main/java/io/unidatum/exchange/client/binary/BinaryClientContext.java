@@ -22,6 +22,7 @@ public final class BinaryClientContext {
     private long gracePeriodNs;
     private BinaryEventListener eventListener = new BinaryEventListener() {};
     private long eventsAfter = -1;
+    private boolean followReferenceData;
     private int windowSize = 256;
     private boolean numberCommands;
     private int heartbeatIntervalMs = 1_000;
@@ -150,7 +151,17 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Maximum number of in-flight commands. The gateway may impose a lower limit. */
+    /** Whether the event listener gets all assets and markets after each logon, and then each change of a market. */
+    public boolean followReferenceData() {
+        return followReferenceData;
+    }
+
+    public BinaryClientContext followReferenceData(final boolean value) {
+        followReferenceData = value;
+        return this;
+    }
+
+    /** Maximum number of in-flight commands, unless they reduce risk. The gateway may impose a lower limit. */
     public int windowSize() {
         return windowSize;
     }

@@ -8,7 +8,8 @@ public enum BinaryFailure {
     /**
      * The command was sent, but no definitive response arrived in time, so it may have been executed. It will not be
      * executed later, so look up its client order id to find out. Do not resubmit it: the exchange may have evicted the
-     * request id and would then execute it twice.
+     * request id and would then execute it twice. A cancel also ends in doubt, and at once, if a retry would pass a
+     * later command: send a new one.
      */
     IN_DOUBT
 }

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.client.binary;
 
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.QuoteResultsDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 
 /**
- * Receives the result of one command. Exactly one method is called, once, on one of the client's threads. It must not
- * block or throw, but may submit further commands.
+ * Receives the result of one command. Exactly one of {@link #onOutcome}, {@link #onFailure} and {@link #onReject} is
+ * called, once, on one of the client's threads. It must not block or throw, but may submit further commands.
  */
 public interface BinaryOutcomeListener {
     /**
@@ -16,10 +17,19 @@ public interface BinaryOutcomeListener {
     void onOutcome(CommandOutcomeDecoder outcome);
 
     /**
+     * Called after the outcome of an accepted mass quote with the flag reportLevels or skipCrossing, unless the
+     * connection breaks between the two.
+     *
+     * @param results the result and order id of each level, valid only during the call.
+     */
+    default void onQuoteResults(final QuoteResultsDecoder results) {}
+
+    /**
      * Called when the command fails without an outcome.
      *
      * @param failure indicates whether the command may have been executed.
-     * @param code the gateway's reject code; NULL_VAL if the command timed out or the client was closed.
+     * @param code the gateway's reject code; NULL_VAL if the command timed out, a later command has overtaken it, or
+     *     the client was closed.
      */
     void onFailure(BinaryFailure failure, RejectCode code);
 

@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.session.ChallengeDecoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.LogonEncoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
+import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -23,7 +24,8 @@ final class Handshake {
     private final BinaryClientContext ctx;
     private final SecureRandom random = new SecureRandom();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final LogonAcceptedDecoder accepted = new LogonAcceptedDecoder();
+
+    private boolean isInDoubt;
 
     Handshake(final BinaryClientContext ctx) {
         this.ctx = ctx;
@@ -38,6 +40,7 @@ final class Handshake {
      * @throws IOException with the reason, if the logon is rejected.
      */
     LogonAcceptedDecoder logOn(final Wire wire, final long connectionId, final long eventsAfter) throws IOException {
+        isInDoubt = false;
         expect(wire, ChallengeDecoder.TEMPLATE_ID, "Challenge");
         final ChallengeDecoder challenge = new ChallengeDecoder().wrapAndApplyHeader(wire.message(), 0, header);
         if (challenge.protocolVersion() != ProtocolLimits.BINARY_PROTOCOL_VERSION) {
@@ -48,10 +51,12 @@ final class Handshake {
         final byte[] clientNonce = new byte[SessionSignature.LENGTH];
         random.nextBytes(clientNonce);
         final byte[] logon = logon(connectionId, eventsAfter, clientNonce, serverNonce);
+        isInDoubt = true;
         wire.write(logon, logon.length);
 
         expect(wire, LogonAcceptedDecoder.TEMPLATE_ID, "LogonAccepted");
-        accepted.wrapAndApplyHeader(wire.message(), 0, header);
+        isInDoubt = false;
+        final LogonAcceptedDecoder accepted = new LogonAcceptedDecoder().wrapAndApplyHeader(wire.message(), 0, header);
         if (ctx.apiKeyId() != 0) {
             final byte[] proof = bytes(wire.message(), accepted.offset() + LogonAcceptedDecoder.proofEncodingOffset());
             if (!MessageDigest.isEqual(proof, SessionSignature.ofAcceptance(ctx.secret(), clientNonce, serverNonce))) {
@@ -59,6 +64,11 @@ final class Handshake {
             }
         }
         return accepted;
+    }
+
+    /** Whether the last logon has failed in such a way that its gateway may yet open the logical connection. */
+    boolean isInDoubt() {
+        return isInDoubt;
     }
 
     private byte[] logon(
@@ -99,11 +109,12 @@ final class Handshake {
         }
         if (header.templateId() == RejectDecoder.TEMPLATE_ID) {
             final RejectDecoder reject = new RejectDecoder().wrapAndApplyHeader(wire.message(), 0, header);
+            isInDoubt &= reject.code() == RejectCode.CONNECTION_REFUSED || reject.code() == RejectCode.LOGON_TIMEOUT;
             throw new IOException("logon refused: " + reject.code() + ": " + reject.text());
         }
         if (header.templateId() == LogoutDecoder.TEMPLATE_ID) {
-            final LogoutDecoder logout = new LogoutDecoder().wrapAndApplyHeader(wire.message(), 0, header);
-            throw new IOException("logged out: " + logout.reason() + ": " + logout.text());
+            isInDoubt = false;
+            throw new LoggedOutException(new LogoutDecoder().wrapAndApplyHeader(wire.message(), 0, header));
         }
         throw new IOException("expected " + name + ", received template " + header.templateId());
     }

@@ -1,19 +1,15 @@
 package io.unidatum.exchange.client.binary;
 
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
-import io.unidatum.exchange.sbe.session.AccountUpdateDecoder;
-import io.unidatum.exchange.sbe.session.BalanceUpdateDecoder;
-import io.unidatum.exchange.sbe.session.EventsStartDecoder;
-import io.unidatum.exchange.sbe.session.EventsThroughDecoder;
-import io.unidatum.exchange.sbe.session.FillDecoder;
+import io.unidatum.exchange.sbe.order.QuoteResultsDecoder;
+import io.unidatum.exchange.sbe.session.AssetDefinitionDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatDecoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
-import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
-import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
+import io.unidatum.exchange.sbe.session.MarketDefinitionDecoder;
+import io.unidatum.exchange.sbe.session.QueryResultDecoder;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
-import io.unidatum.exchange.sbe.session.StreamKind;
-import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 
@@ -21,31 +17,30 @@ import org.agrona.DirectBuffer;
 final class Inbound {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
+    private final QuoteResultsDecoder quoteResults = new QuoteResultsDecoder();
     private final RejectDecoder reject = new RejectDecoder();
     private final HeartbeatDecoder heartbeat = new HeartbeatDecoder();
-    private final EventsStartDecoder start = new EventsStartDecoder();
-    private final EventsThroughDecoder through = new EventsThroughDecoder();
-    private final OrderUpdateDecoder order = new OrderUpdateDecoder();
-    private final FillDecoder fill = new FillDecoder();
-    private final BalanceUpdateDecoder balance = new BalanceUpdateDecoder();
-    private final AccountUpdateDecoder account = new AccountUpdateDecoder();
-    private final TransferUpdateDecoder transfer = new TransferUpdateDecoder();
-    private final ProtectionUpdateDecoder protection = new ProtectionUpdateDecoder();
-    private final BinaryEventListener events;
+    private final QueryResultDecoder result = new QueryResultDecoder();
+    private final QueryResultReader results;
+    private final EventStream events;
     private final Target target;
 
     /** Receives the messages that the client handles internally. */
     interface Target {
         void onOutcome(CommandOutcomeDecoder outcome);
 
+        void onQuoteResults(QuoteResultsDecoder results);
+
         void onReject(RejectDecoder reject);
 
-        void onHeartbeat(long time, long eventsThrough);
+        void onHeartbeat(long time, boolean isStale);
 
-        void onEventsThrough(long sequence);
+        /** Returns the listener of the query whose result begins; null if there is none. */
+        BinaryQueryListener onQueryResult(InFlightCommand.Key key);
     }
 
-    Inbound(final BinaryEventListener events, final Target target) {
+    Inbound(final BinaryEventListener listener, final EventStream events, final Target target) {
+        this.results = new QueryResultReader(listener);
         this.events = events;
         this.target = target;
     }
@@ -62,46 +57,42 @@ final class Inbound {
         if (header.schemaId() == CommandOutcomeDecoder.SCHEMA_ID) {
             if (header.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {
                 target.onOutcome(outcome.wrapAndApplyHeader(buffer, 0, header));
+            } else if (header.templateId() == QuoteResultsDecoder.TEMPLATE_ID) {
+                target.onQuoteResults(quoteResults.wrapAndApplyHeader(buffer, 0, header));
             }
         } else if (header.schemaId() == HeartbeatDecoder.SCHEMA_ID) {
-            onSession(buffer);
+            onSession(buffer, length);
         }
     }
 
-    private void onSession(final DirectBuffer buffer) throws IOException {
+    void onDisconnected() {
+        results.onDisconnected();
+    }
+
+    private void onSession(final DirectBuffer buffer, final int length) throws IOException {
+        // A gateway that ends the session of a slow reader drops its output, even in the middle of a result.
+        if (header.templateId() == LogoutDecoder.TEMPLATE_ID) {
+            throw new LoggedOutException(new LogoutDecoder().wrapAndApplyHeader(buffer, 0, header));
+        }
+        if (results.isReading()) {
+            results.onItem(buffer, header);
+            return;
+        }
         switch (header.templateId()) {
             case RejectDecoder.TEMPLATE_ID -> target.onReject(reject.wrapAndApplyHeader(buffer, 0, header));
             case HeartbeatDecoder.TEMPLATE_ID -> {
                 heartbeat.wrapAndApplyHeader(buffer, 0, header);
-                target.onHeartbeat(heartbeat.time(), heartbeat.eventsThrough());
+                events.onHeartbeat(heartbeat.eventsThrough());
+                target.onHeartbeat(heartbeat.time(), heartbeat.stale() == BooleanType.TRUE);
             }
-            case LogoutDecoder.TEMPLATE_ID -> {
-                final LogoutDecoder logout = new LogoutDecoder().wrapAndApplyHeader(buffer, 0, header);
-                throw new IOException("logged out: " + logout.reason() + ": " + logout.text());
+            case QueryResultDecoder.TEMPLATE_ID -> {
+                result.wrapAndApplyHeader(buffer, 0, header);
+                final InFlightCommand.Key key = new InFlightCommand.Key(result.requestIdHigh(), result.requestIdLow());
+                results.begin(result, target.onQueryResult(key));
             }
-            case EventsStartDecoder.TEMPLATE_ID -> {
-                start.wrapAndApplyHeader(buffer, 0, header);
-                if (start.kind() == StreamKind.SNAPSHOT) {
-                    // The listener discards its state now, so the stream cannot resume until the snapshot ends.
-                    target.onEventsThrough(0);
-                }
-                events.onEventsStart(start.kind(), start.sequence());
-            }
-            case EventsThroughDecoder.TEMPLATE_ID -> {
-                through.wrapAndApplyHeader(buffer, 0, header);
-                target.onEventsThrough(through.sequence());
-                events.onEventsThrough(through.sequence());
-            }
-            case OrderUpdateDecoder.TEMPLATE_ID -> events.onOrder(order.wrapAndApplyHeader(buffer, 0, header));
-            case FillDecoder.TEMPLATE_ID -> events.onFill(fill.wrapAndApplyHeader(buffer, 0, header));
-            case BalanceUpdateDecoder.TEMPLATE_ID -> events.onBalance(balance.wrapAndApplyHeader(buffer, 0, header));
-            case AccountUpdateDecoder.TEMPLATE_ID -> events.onAccount(account.wrapAndApplyHeader(buffer, 0, header));
-            case TransferUpdateDecoder.TEMPLATE_ID -> events.onTransfer(transfer.wrapAndApplyHeader(buffer, 0, header));
-            case ProtectionUpdateDecoder.TEMPLATE_ID ->
-                events.onProtection(protection.wrapAndApplyHeader(buffer, 0, header));
-            default -> {
-                // Ignore messages from later protocol versions.
-            }
+            case AssetDefinitionDecoder.TEMPLATE_ID, MarketDefinitionDecoder.TEMPLATE_ID ->
+                results.onDefinition(buffer, header);
+            default -> events.onMessage(buffer, length);
         }
     }
 }

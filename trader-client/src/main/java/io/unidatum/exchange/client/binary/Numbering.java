@@ -1,6 +1,5 @@
 package io.unidatum.exchange.client.binary;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +18,7 @@ final class Numbering {
     private final long patienceNs;
 
     private boolean isSupported;
+    private boolean isSuspended;
     private long epoch;
     private long highestNumber;
     private InFlightCommand.Key request;
@@ -31,14 +31,14 @@ final class Numbering {
         patienceNs = TimeUnit.MILLISECONDS.toNanos(ctx.connectTimeoutMs());
     }
 
-    /** Returns the current epoch, or 0 if there is none. */
-    long epoch() {
-        return epoch;
+    /** Whether new commands get numbers. */
+    boolean isActive() {
+        return epoch != 0 && !isSuspended;
     }
 
     /** Gives a command the next number, if there is an epoch. */
     void assign(final InFlightCommand flight) {
-        if (epoch != 0) {
+        if (isActive()) {
             flight.epoch = epoch;
             flight.number = ++highestNumber;
         }
@@ -53,6 +53,11 @@ final class Numbering {
         return flight.isNumbered() && flight.epoch != epoch;
     }
 
+    /** Whether a command has a number of the current epoch, while new commands get none. */
+    boolean isSuspendedWith(final InFlightCommand flight) {
+        return isSuspended && isCurrent(flight);
+    }
+
     /** Whether {@code count} further numbers would leave an unanswered command more than the client's window behind. */
     boolean wouldOutrun(final InFlightCommand flight, final int count) {
         return isCurrent(flight) && highestNumber + count - flight.number >= windowSize;
@@ -65,6 +70,7 @@ final class Numbering {
 
     void onLoggedOn(final int schemaVersion, final long nowNs) {
         isSupported = isWanted && schemaVersion >= SCHEMA_VERSION;
+        isSuspended = false;
         if (!isSupported || epoch == 0) {
             leaveEpoch(nowNs);
         }
@@ -76,8 +82,7 @@ final class Numbering {
 
     /** Returns a framed OpenSender, which the caller must write. */
     byte[] request(final long nowNs, final long clusterTimeNs) {
-        final ThreadLocalRandom random = ThreadLocalRandom.current();
-        request = new InFlightCommand.Key(random.nextLong(), random.nextLong());
+        request = InFlightCommand.Key.random();
         nextRequestNs = nowNs + REQUEST_INTERVAL_NS;
         return SessionFrames.openSender(request, keptOutcomes(), clusterTimeNs + REQUEST_INTERVAL_NS);
     }
@@ -102,8 +107,12 @@ final class Numbering {
 
     /** Falls back to request ids for a while, because the gateway may be unable to forward numbered commands. */
     void suspend(final long nowNs) {
-        epoch = 0;
+        isSuspended = true;
         nextRequestNs = nowNs + REQUEST_INTERVAL_NS;
+    }
+
+    void endSuspensionIfDue(final long nowNs) {
+        isSuspended &= nowNs - nextRequestNs < 0;
     }
 
     /** Twice the client's window, because cancels may run further ahead of an unanswered command than orders. */
@@ -113,6 +122,7 @@ final class Numbering {
 
     private void leaveEpoch(final long nowNs) {
         epoch = 0;
+        isSuspended = false;
         request = null;
         nextRequestNs = nowNs;
         awaitedUntilNs = nowNs + patienceNs;

@@ -13,6 +13,10 @@ import java.util.function.LongSupplier;
  * <p>Commands are first written in submission order, and get their numbers then. Every retry repeats the number, so the
  * exchange rejects it rather than execute it after a later command. That holds for a cancel too: under a new number it
  * could hit an order that was placed after it.
+ *
+ * <p>Without numbers, the client keeps the order itself. A command that a later one has overtaken is not sent again: an
+ * order is revoked with a {@link Tombstone}, and any other command ends in doubt. An order that another gateway may
+ * still deliver is also revoked ahead of any command that would undo it.
  */
 final class Outbound {
     private final InFlightCommands flights;
@@ -20,9 +24,15 @@ final class Outbound {
     private final Consumer<byte[]> wire;
     private final LongSupplier clusterTimeNs;
 
+    /** The commands that were written to the current connection. */
+    private final Progress written = new Progress();
+
     private boolean isLoggedOn;
     private boolean hasUnsent;
     private boolean hasRetries;
+
+    /** False if no command in flight has more than one copy. */
+    private boolean hasCopies;
 
     Outbound(
             final InFlightCommands flights,
@@ -61,23 +71,28 @@ final class Outbound {
             return;
         }
         if (hasRetries) {
-            retryCancels();
+            retryCancels(nowNs);
         }
-        for (final InFlightCommand flight : commands) {
-            numbering.assign(flight);
-            flight.copies = 1;
-        }
+        commands.forEach(this::prepareFirstCopy);
         write(commands.get(0), commands.size() == 1 ? commands.get(0).frame : SessionFrames.batch(commands));
     }
 
     /** Resends the in-flight commands before any new command can be sent. */
     void onLoggedOn(final int schemaVersion, final long nowNs) {
         isLoggedOn = true;
+        written.clear();
         numbering.onLoggedOn(schemaVersion, nowNs);
         for (final InFlightCommand flight : flights.all()) {
             if (flight.copies > 0) {
                 flight.copies++;
-                resend(flight);
+                hasCopies = true;
+                // The previous gateway may have refused an earlier order and executed this, with both responses lost.
+                revokeUndoneBy(flight, order -> {});
+            }
+        }
+        for (final InFlightCommand flight : flights.all()) {
+            if (flight.copies > 0) {
+                resend(flight, nowNs);
             }
         }
         requestEpoch(nowNs);
@@ -99,7 +114,7 @@ final class Outbound {
     InFlightCommands.Verdict onReject(final InFlightCommand flight, final RejectCode code, final long nowNs) {
         final InFlightCommands.Verdict verdict = flights.onReject(flight, code, nowNs);
         // Earlier commands need the epoch for their retries, and later ones must keep their place.
-        if (code == RejectCode.UNAVAILABLE && numbering.isCurrent(flight) && !awaitsNumberUpTo(flight.number)) {
+        if (code == RejectCode.UNAVAILABLE && numbering.isCurrent(flight) && !needsEpoch(flight.number)) {
             numbering.suspend(nowNs);
             hasUnsent = true;
         }
@@ -128,6 +143,7 @@ final class Outbound {
 
     private InFlightCommands.Verdict actOn(final InFlightCommands.Verdict verdict, final long nowNs) {
         hasRetries |= verdict == InFlightCommands.Verdict.RETRY;
+        hasCopies |= hasRetries;
         hasUnsent |= verdict == InFlightCommands.Verdict.UNSENT;
         sendUnsent(nowNs);
         return verdict;
@@ -143,19 +159,41 @@ final class Outbound {
             return;
         }
         if (hasRetries) {
-            retryCancels();
+            retryCancels(nowNs);
         }
         for (final InFlightCommand flight : flights.all()) {
             if (flight.copies == 0) {
-                numbering.assign(flight);
-                flight.copies = 1;
+                prepareFirstCopy(flight);
                 write(flight, flight.frame);
-            } else if (flight.copies == 1 && numbering.isFormer(flight)) {
-                // Its response may make it unsent again, and later commands must not overtake it.
+            } else if (flight.copies == 1 && numbering.isFormer(flight) || numbering.isSuspendedWith(flight)) {
+                // It may yet be executed, and later commands without a number of its epoch must not overtake it.
                 return;
             }
         }
         hasUnsent = false;
+    }
+
+    private void prepareFirstCopy(final InFlightCommand flight) {
+        revokeUndoneBy(flight, order -> wire.accept(Tombstone.of(order)));
+        numbering.assign(flight);
+        flight.copies = 1;
+        written.add(flight);
+    }
+
+    /** Revokes the earlier orders that a command may undo, if they have no number and a copy may be elsewhere. */
+    private void revokeUndoneBy(final InFlightCommand later, final Consumer<InFlightCommand> onRevoked) {
+        if (!hasCopies || !Tombstone.mayUndoOthers(later)) {
+            return;
+        }
+        hasCopies = false;
+        for (final InFlightCommand flight : flights.all()) {
+            hasCopies |= flight.hasOtherCopies();
+            final boolean isLoose = flight.isOrder && flight.hasOtherCopies() && !flight.isNumbered();
+            if (isLoose && !flight.isRevoked && flight.index < later.index && Tombstone.mayUndo(later, flight)) {
+                flight.isRevoked = true;
+                onRevoked.accept(flight);
+            }
+        }
     }
 
     /** Writes the retries that are due. A numbered retry takes along the earlier ones, which it would pass over. */
@@ -169,39 +207,52 @@ final class Outbound {
         hasRetries = false;
         for (final InFlightCommand flight : flights.all()) {
             if (isDue(flight, nowNs) || flight.retryNs != 0 && flight.isNumbered() && flight.number < highestDue) {
-                resend(flight);
+                resend(flight, nowNs);
             }
             hasRetries |= flight.retryDelayNs != 0;
         }
     }
 
     /** Gives the numbered cancels that a gateway has refused a last chance before a new command passes them over. */
-    private void retryCancels() {
+    private void retryCancels(final long nowNs) {
         for (final InFlightCommand flight : flights.all()) {
             if (flight.retryNs != 0 && flight.isNumbered() && !flight.isOrder) {
-                resend(flight);
+                resend(flight, nowNs);
             }
         }
     }
 
-    private boolean awaitsNumberUpTo(final long number) {
+    /** Whether a command with at most this number is unanswered, or any whose copy another gateway may deliver. */
+    private boolean needsEpoch(final long number) {
         for (final InFlightCommand flight : flights.all()) {
-            if (numbering.isCurrent(flight) && flight.number <= number) {
+            if (numbering.isCurrent(flight) && (flight.number <= number || flight.hasOtherCopies())) {
                 return true;
             }
         }
         return false;
     }
 
-    private void resend(final InFlightCommand flight) {
+    private void resend(final InFlightCommand flight, final long nowNs) {
         flight.retryNs = 0;
-        // A command of a former epoch would not be ordered against the later ones, so it waits for its deadline.
-        if (!numbering.isFormer(flight)) {
+        if (numbering.isFormer(flight)) {
+            // A command of a former epoch would not be ordered against the later ones, so it waits for its deadline.
+            return;
+        }
+        final boolean isLate = flight.isRevoked || written.hasOvertaken(flight) || flights.isOvertaken(flight);
+        if (flight.isNumbered() || flight.isRemembered || !isLate) {
+            written.add(flight);
             write(flight, flight.frame);
+        } else if (flight.isOrder) {
+            flight.isRevoked = true;
+            wire.accept(Tombstone.of(flight));
+        } else {
+            // The caller must learn at once that it has to send a new cancel.
+            flight.deadlineNs = nowNs;
         }
     }
 
     private void requestEpoch(final long nowNs) {
+        numbering.endSuspensionIfDue(nowNs);
         if (numbering.isRequestDue(nowNs)) {
             wire.accept(numbering.request(nowNs, clusterTimeNs.getAsLong()));
         }

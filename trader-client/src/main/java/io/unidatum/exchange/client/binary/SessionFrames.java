@@ -1,17 +1,21 @@
 package io.unidatum.exchange.client.binary;
 
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.OpenSenderEncoder;
+import io.unidatum.exchange.sbe.session.BalanceQueryEncoder;
 import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
 import io.unidatum.exchange.sbe.session.LogoutEncoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.NumberedEncoder;
-import java.nio.ByteOrder;
+import io.unidatum.exchange.sbe.session.OrderQueryEncoder;
+import io.unidatum.exchange.sbe.session.ReferenceDataQueryEncoder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,7 +35,8 @@ final class SessionFrames {
         new HeartbeatEncoder()
                 .wrapAndApplyHeader(buffer, MESSAGE, new MessageHeaderEncoder())
                 .time(0)
-                .eventsThrough(0);
+                .eventsThrough(0)
+                .stale(BooleanType.FALSE);
         return frame;
     }
 
@@ -52,6 +57,43 @@ final class SessionFrames {
                 .validUntil(validUntil)
                 .openSender()
                 .window(window);
+        return frame;
+    }
+
+    static byte[] referenceDataQuery(final InFlightCommand.Key key, final boolean isSubscription) {
+        final byte[] frame = newFrame(ReferenceDataQueryEncoder.BLOCK_LENGTH);
+        new ReferenceDataQueryEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(frame), MESSAGE, new MessageHeaderEncoder())
+                .requestIdHigh(key.high())
+                .requestIdLow(key.low())
+                .subscribe(isSubscription ? BooleanType.TRUE : BooleanType.FALSE);
+        return frame;
+    }
+
+    static byte[] orderQuery(final InFlightCommand.Key key, final long orderId, final String clientOrderId) {
+        final byte[] frame = newFrame(OrderQueryEncoder.BLOCK_LENGTH);
+        new OrderQueryEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(frame), MESSAGE, new MessageHeaderEncoder())
+                .requestIdHigh(key.high())
+                .requestIdLow(key.low())
+                .orderId(orderId)
+                .clientOrderId(clientOrderId);
+        return frame;
+    }
+
+    static byte[] balanceQuery(final InFlightCommand.Key key) {
+        final byte[] frame = newFrame(BalanceQueryEncoder.BLOCK_LENGTH);
+        new BalanceQueryEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(frame), MESSAGE, new MessageHeaderEncoder())
+                .requestIdHigh(key.high())
+                .requestIdLow(key.low());
+        return frame;
+    }
+
+    /** Returns a frame with its framing header, and with room for an SBE header and a block. */
+    static byte[] newFrame(final int blockLength) {
+        final byte[] frame = new byte[BLOCK + blockLength];
+        framed(frame);
         return frame;
     }
 
@@ -89,16 +131,10 @@ final class SessionFrames {
         return frame;
     }
 
-    /** Returns the length of the fixed-size command at an offset within a batch. */
+    /** Returns the length of the command at an offset within a batch. */
     static int innerLength(final DirectBuffer commands, final int offset, final int end) {
-        final int length = end - offset < MIN_COMMAND_LENGTH
-                ? 0
-                : MessageHeaderDecoder.ENCODED_LENGTH
-                        + (commands.getShort(
-                                        offset + MessageHeaderDecoder.blockLengthEncodingOffset(),
-                                        ByteOrder.LITTLE_ENDIAN)
-                                & 0xffff);
-        if (length < MIN_COMMAND_LENGTH || length > end - offset) {
+        final int length = CommandRules.lengthInBatch(commands, offset, end - offset);
+        if (length < MIN_COMMAND_LENGTH || length > CommandRules.MAX_LENGTH) {
             throw new IllegalArgumentException("the batch is truncated or contains an invalid command");
         }
         return length;

@@ -2,63 +2,63 @@ package io.unidatum.exchange.client.binary;
 
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.QuoteResultsDecoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
-import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
 
 /**
- * Keeps a client logged on. The reader thread connects and reads. The timer thread sends heartbeats, expires commands
- * and detects an unresponsive gateway. New commands are written by the submitting thread.
- *
- * <p>One lock guards both the in-flight commands and socket writes, so commands are sent in submission order. Listeners
- * are never called with the lock held.
+ * Keeps a client logged on until it logs out or is superseded. The reader thread connects and reads. The timer thread
+ * sends heartbeats, expires requests and detects an unresponsive gateway. New requests are written by the submitting
+ * thread.
  */
 final class SessionLoop implements Inbound.Target {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long LOGOUT_WAIT_MS = 2_000;
+    private static final long THREAD_END_MS = 2_000;
     private static final long STABLE_SESSION_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final byte[] HEARTBEAT = SessionFrames.heartbeat();
 
     private final BinaryClientContext ctx;
-    private final Handshake handshake;
+    private final BinaryEventListener listener;
+    private final Connector connector;
+    private final PendingRequests requests;
+    private final EventStream events;
     private final Inbound inbound;
     private final Thread reader;
     private final Thread timer;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final AddressRotation addresses = new AddressRotation();
-    private final InFlightCommands flights = new InFlightCommands();
-    private final Numbering numbering;
-    private final Outbound outbound;
-    private final long clockOffsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
 
-    private volatile long clusterOffsetNs = clockOffsetNs;
+    /** The monitor that is notified when the client logs on, is disconnected, or stops. */
+    private final Object changed = new Object();
+
+    private volatile long clusterOffsetNs =
+            TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
     private volatile Wire wire;
     private volatile boolean loggedOn;
+    private volatile boolean isLoggingOut;
+    private volatile boolean isLogoutConfirmed;
+    private volatile boolean isSilent;
     private volatile boolean closed;
     private volatile GatewayAddress gateway;
     private volatile long account;
     private volatile long connectionId;
-    private volatile long eventsThrough;
     private volatile int logons;
     private volatile String problem = "not logged on yet";
-    private int window;
+
+    /** The move away from the current session; null between sessions. Confined to the reader thread. */
+    private GatewayMove move;
 
     SessionLoop(final BinaryClientContext ctx) {
         this.ctx = ctx;
-        handshake = new Handshake(ctx);
-        inbound = new Inbound(ctx.eventListener(), this);
-        numbering = new Numbering(ctx);
-        outbound = new Outbound(flights, numbering, this::write, this::clusterTimeNs);
+        listener = ctx.eventListener();
+        connector = new Connector(ctx);
+        requests = new PendingRequests(ctx, this::clusterTimeNs);
+        events = new EventStream(listener, ctx.eventsAfter());
+        inbound = new Inbound(listener, events, this);
         connectionId = ctx.connectionId();
-        eventsThrough = ctx.eventsAfter();
-        window = ctx.windowSize();
         reader = new Thread(this::keepLoggedOn, ctx.name());
         reader.setDaemon(true);
         timer = new Thread(this::runTimer, ctx.name() + "-timer");
@@ -70,44 +70,13 @@ final class SessionLoop implements Inbound.Target {
         timer.start();
     }
 
+    PendingRequests requests() {
+        return requests;
+    }
+
     boolean awaitLoggedOn(final long timeoutNs) throws InterruptedException {
-        lock.lock();
-        try {
-            long rest = timeoutNs;
-            while (!loggedOn && !closed && rest > 0) {
-                rest = changed.awaitNanos(rest);
-            }
-            return loggedOn;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    boolean submit(final List<InFlightCommand> commands) {
-        lock.lock();
-        try {
-            if (closed || flights.size() + commands.size() > window || outbound.isTooFarAhead(commands)) {
-                return false;
-            }
-            for (final InFlightCommand flight : commands) {
-                if (flights.contains(flight.key)) {
-                    throw new IllegalArgumentException("a command with this request id is still in flight");
-                }
-            }
-            outbound.submit(commands, System.nanoTime());
-            return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    boolean isNumbering() {
-        lock.lock();
-        try {
-            return numbering.epoch() != 0;
-        } finally {
-            lock.unlock();
-        }
+        await(() -> loggedOn || closed, timeoutNs);
+        return loggedOn;
     }
 
     long clusterTimeNs() {
@@ -115,39 +84,41 @@ final class SessionLoop implements Inbound.Target {
     }
 
     BinaryClientStatus status() {
-        final int inFlight;
-        lock.lock();
-        try {
-            inFlight = flights.size();
-        } finally {
-            lock.unlock();
-        }
         return new BinaryClientStatus(
-                loggedOn, gateway, account, connectionId, inFlight, eventsThrough, logons, loggedOn ? "" : problem);
+                loggedOn,
+                gateway,
+                account,
+                connectionId,
+                requests.commandsInFlight(),
+                events.position(),
+                logons,
+                loggedOn ? "" : problem);
     }
 
-    void close(final boolean logOut) {
-        final List<InFlightCommand> left;
-        lock.lock();
-        try {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            if (logOut && loggedOn) {
-                write(SessionFrames.logout());
-            }
-            left = flights.removeAll();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    /** Whether the client has stopped, or has begun to. */
+    boolean isClosed() {
+        return closed || isLoggingOut;
+    }
+
+    /** Logs out and stops. Returns true if there is no logical connection, or the exchange has closed it. */
+    boolean logOut(final long timeoutNs) {
+        if (!isClosed()) {
+            requests.close();
+            isLoggingOut = true;
+            requests.logOut();
+            awaitLogout(timeoutNs);
+            stop();
         }
-        left.forEach(SessionLoop::fail);
-        if (logOut && loggedOn) {
-            // The gateway responds and disconnects once the exchange has processed the logout.
-            join(reader);
-        }
-        closeWire();
+        return connectionId == 0 || isLogoutConfirmed;
+    }
+
+    /** Stops without logging out. */
+    void stop() {
+        closed = true;
+        connector.close();
+        CloseHelper.close(wire);
+        requests.close();
+        signal();
         LockSupport.unpark(reader);
         LockSupport.unpark(timer);
         join(reader);
@@ -156,103 +127,79 @@ final class SessionLoop implements Inbound.Target {
 
     @Override
     public void onOutcome(final CommandOutcomeDecoder outcome) {
-        final InFlightCommand flight;
-        final InFlightCommands.Verdict verdict;
-        lock.lock();
-        try {
-            flight = flights.find(outcome.requestIdHigh(), outcome.requestIdLow());
-            if (flight == null) {
-                outbound.onOtherOutcome(outcome, System.nanoTime());
-                return;
-            }
-            verdict = outbound.onOutcome(flight, outcome, System.nanoTime());
-        } finally {
-            lock.unlock();
-        }
-        if (verdict == InFlightCommands.Verdict.FINAL) {
-            flight.listener.onOutcome(outcome);
-        } else if (verdict == InFlightCommands.Verdict.IN_DOUBT) {
-            flight.listener.onFailure(BinaryFailure.IN_DOUBT, RejectCode.NULL_VAL);
-        }
+        requests.onOutcome(outcome);
+    }
+
+    @Override
+    public void onQuoteResults(final QuoteResultsDecoder results) {
+        requests.onQuoteResults(results);
     }
 
     @Override
     public void onReject(final RejectDecoder reject) {
-        final RejectCode code = reject.code();
-        final InFlightCommand flight;
-        final InFlightCommands.Verdict verdict;
-        lock.lock();
-        try {
-            flight = flights.find(reject.requestIdHigh(), reject.requestIdLow());
-            if (flight == null) {
-                problem = "rejected: " + code + ": " + reject.text();
-                outbound.onOtherReject(reject.requestIdHigh(), reject.requestIdLow(), System.nanoTime());
-                return;
-            }
-            verdict = outbound.onReject(flight, code, System.nanoTime());
-        } finally {
-            lock.unlock();
-        }
-        if (verdict != InFlightCommands.Verdict.RETRY) {
-            flight.listener.onReject(
-                    verdict == InFlightCommands.Verdict.FINAL ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT,
-                    code,
-                    reject.text());
+        if (!requests.onCommandReject(reject) && !requests.onQueryReject(reject)) {
+            problem = "rejected: " + reject.code() + ": " + reject.text();
         }
     }
 
     @Override
-    public void onHeartbeat(final long time, final long through) {
+    public void onHeartbeat(final long time, final boolean isStale) {
         clusterOffsetNs = time - System.nanoTime();
-        if (through > 0) {
-            eventsThrough = through;
+        if (isStale != move.isStale()) {
+            move.onStale(isStale);
+            listener.onStale(isStale);
         }
     }
 
     @Override
-    public void onEventsThrough(final long sequence) {
-        eventsThrough = sequence;
+    public BinaryQueryListener onQueryResult(final InFlightCommand.Key key) {
+        return requests.onQueryResult(key);
     }
 
     private void keepLoggedOn() {
         long backOffNs = ctx.minBackOffNs();
-        int next = 0;
         int failed = 0;
+        Connector.Session successor = null;
         while (!closed) {
-            final GatewayAddress address = ctx.gateways().get(next);
+            final GatewayAddress address = successor == null ? connector.nextGateway() : successor.gateway();
             final int logonsBefore = logons;
             final long startedNs = System.nanoTime();
             try {
-                session(address);
+                serve(successor == null ? connector.logOn(address, connectionId, events.position()) : successor);
             } catch (final IOException | RuntimeException ex) {
-                onLost(address, ex, logons > logonsBefore);
+                successor = onLost(address, ex);
             }
-            next = (next + 1) % ctx.gateways().size();
-            // A short-lived session, such as a superseded one, counts as a failure so that back-off applies.
+            // A short-lived session counts as a failure, so that back-off applies.
             failed = logons > logonsBefore && System.nanoTime() - startedNs > STABLE_SESSION_NS ? 0 : failed + 1;
             if (failed == 0) {
                 backOffNs = ctx.minBackOffNs();
-            } else if (failed % ctx.gateways().size() == 0 && !closed) {
+            } else if (failed % ctx.gateways().size() == 0 && successor == null && !closed) {
                 LockSupport.parkNanos(backOffNs);
                 backOffNs = Math.min(2 * backOffNs, ctx.maxBackOffNs());
             }
         }
     }
 
-    private void session(final GatewayAddress address) throws IOException {
-        try (Wire connection = Wire.open(address, addresses.next(address), ctx.tls(), ctx.connectTimeoutMs())) {
+    /** Reads a session's messages until it ends, which always raises an exception. */
+    private void serve(final Connector.Session session) throws IOException {
+        try (Wire connection = session.wire()) {
+            final LogonAcceptedDecoder accepted = session.accepted();
             wire = connection;
-            if (closed) {
-                return;
-            }
-            final LogonAcceptedDecoder accepted = handshake.logOn(connection, connectionId, eventsThrough);
-            connection.disableReadTimeout();
+            isSilent = false;
             clusterOffsetNs = accepted.time() - System.nanoTime();
-            gateway = address;
+            gateway = session.gateway();
             account = accepted.account();
             connectionId = accepted.connectionId();
-            ctx.eventListener().onLoggedOn(address, accepted);
-            onLoggedOn(accepted.maxInFlight(), accepted.actingVersion());
+            events.onLoggedOn(session.eventsAfter());
+            move = new GatewayMove(ctx, connector, connection, connectionId, events::position);
+            listener.onLoggedOn(gateway, accepted);
+            requests.onLoggedOn(connection, accepted);
+            logons++;
+            loggedOn = true;
+            signal();
+            if (isLoggingOut) {
+                requests.logOut();
+            }
             while (true) {
                 final int length = connection.read();
                 inbound.onMessage(connection.message(), length);
@@ -260,81 +207,96 @@ final class SessionLoop implements Inbound.Target {
         }
     }
 
-    private void onLoggedOn(final int maxInFlight, final int schemaVersion) {
-        lock.lock();
-        try {
-            window = Math.min(ctx.windowSize(), maxInFlight);
-            logons++;
-            loggedOn = true;
-            outbound.onLoggedOn(schemaVersion, System.nanoTime());
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    /** Handles the end of a session or a failed logon. Returns the session that is ready to follow, or null. */
+    private Connector.Session onLost(final GatewayAddress address, final Exception cause) {
+        final LoggedOutException logout = cause instanceof LoggedOutException ex ? ex : null;
+        final boolean wasLoggedOn = loggedOn;
+        final boolean wasStale = move != null && move.isStale();
+        problem = address + ": " + (wasStale && logout == null ? "the gateway was stale" : cause.getMessage());
+        isLogoutConfirmed |= isLoggingOut && logout != null && logout.confirmsLogout();
+        requests.onDisconnected();
+        loggedOn = false;
+        if (isLoggingOut && (isLogoutConfirmed || connectionId == 0)) {
+            closed = true;
         }
+        signal();
+        inbound.onDisconnected();
+        if (wasLoggedOn) {
+            listener.onDisconnected(problem);
+        }
+        final Connector.Session successor = endMove();
+        if (successor != null || logout == null && wasLoggedOn && (wasStale || isSilent)) {
+            connector.expectLateOpen();
+        } else if (logout != null) {
+            onLoggedOut(logout);
+        }
+        return successor;
     }
 
-    private void onLost(final GatewayAddress address, final Exception reason, final boolean wasLoggedOn) {
-        lock.lock();
-        try {
-            loggedOn = false;
-            outbound.onDisconnected();
-            problem = address + ": " + reason.getMessage();
-        } finally {
-            lock.unlock();
+    private void onLoggedOut(final LoggedOutException logout) {
+        if (logout.reason() == LogoutReason.SUPERSEDED) {
+            if (connector.takeLateOpen()) {
+                return;
+            }
+            stop();
         }
-        if (wasLoggedOn) {
-            ctx.eventListener().onDisconnected(problem);
+        listener.onLoggedOut(logout.reason(), logout.text());
+    }
+
+    private Connector.Session endMove() {
+        try {
+            return move == null ? null : move.end();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            stop();
+            return null;
+        } finally {
+            move = null;
         }
     }
 
     private void runTimer() {
-        long nextHeartbeatNs = System.nanoTime();
+        final long silentNs =
+                ProtocolLimits.SILENT_INTERVALS * TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
         while (!closed) {
             LockSupport.parkNanos(TICK_NS);
             final long nowNs = System.nanoTime();
-            final Wire current = wire;
-            final long silentNs =
-                    ProtocolLimits.SILENT_INTERVALS * TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
-            if (loggedOn && current != null && nowNs - current.lastReadNs() > silentNs) {
-                // Close before taking the lock: its holder may be blocked writing to this gateway.
+            final Wire current = loggedOn ? wire : null;
+            if (current != null && nowNs - current.lastReadNs() > silentNs) {
+                // This also frees a thread that is blocked writing to this gateway.
+                isSilent = true;
                 current.close();
             }
-            if (lock.tryLock()) {
-                List<InFlightCommand> expired = List.of();
-                try {
-                    if (loggedOn && nowNs - nextHeartbeatNs >= 0) {
-                        nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
-                        write(HEARTBEAT);
-                    }
-                    outbound.onTick(nowNs);
-                    expired = flights.removeExpired(nowNs);
-                } finally {
-                    lock.unlock();
-                }
-                expired.forEach(SessionLoop::fail);
+            requests.onTick(nowNs);
+        }
+    }
+
+    /** Waits for the gateway's Logout. With a logical connection, the reader thread logs on again if it must. */
+    private void awaitLogout(final long timeoutNs) {
+        try {
+            if (Thread.currentThread() != reader) {
+                await(() -> closed || !loggedOn && connectionId == 0, timeoutNs);
+            }
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void await(final BooleanSupplier condition, final long timeoutNs) throws InterruptedException {
+        final long startNs = System.nanoTime();
+        synchronized (changed) {
+            long restNs = timeoutNs;
+            while (!condition.getAsBoolean() && restNs > 0) {
+                TimeUnit.NANOSECONDS.timedWait(changed, restNs);
+                restNs = timeoutNs - (System.nanoTime() - startNs);
             }
         }
     }
 
-    /** Writes a frame while logged on. A failure closes the connection, which makes the reader thread reconnect. */
-    private void write(final byte[] frame) {
-        try {
-            wire.write(frame, frame.length);
-        } catch (final IOException ex) {
-            wire.close();
+    private void signal() {
+        synchronized (changed) {
+            changed.notifyAll();
         }
-    }
-
-    private void closeWire() {
-        final Wire current = wire;
-        if (current != null) {
-            current.close();
-        }
-    }
-
-    private static void fail(final InFlightCommand flight) {
-        flight.listener.onFailure(
-                flight.copies == 0 ? BinaryFailure.NO_EFFECT : BinaryFailure.IN_DOUBT, RejectCode.NULL_VAL);
     }
 
     private static void join(final Thread thread) {
@@ -342,7 +304,7 @@ final class SessionLoop implements Inbound.Target {
             return;
         }
         try {
-            thread.join(LOGOUT_WAIT_MS);
+            thread.join(THREAD_END_MS);
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }

@@ -195,8 +195,24 @@ class OutboundTest {
         open(7);
         assertThat(refuse(submit(cancel('a')), RejectCode.UNAVAILABLE)).isEqualTo(Verdict.FINAL);
         submit(cancel('b'));
+        pass(Numbering.REQUEST_INTERVAL_NS);
+        submit(cancel('c'));
 
-        assertWritten("a 7/1", "b");
+        assertWritten("a 7/1", "b", "c 7/2");
+    }
+
+    @Test
+    void shouldKeepNumberingWhileAnotherGatewayMayDeliverANumberedOrder() {
+        open(7);
+        final InFlightCommand refused = submit(order('a'));
+        submit(order('b'));
+        refuse(refused, RejectCode.UNAVAILABLE);
+        submit(cancel('c'));
+        assertWritten("a 7/1", "b 7/2");
+
+        logOn();
+
+        assertWritten("b 7/2", "c 7/3");
     }
 
     @Test
@@ -286,7 +302,7 @@ class OutboundTest {
 
     private static InFlightCommand cancel(final char name) {
         final CommandEncoder command = new CommandEncoder().requestId(0, name);
-        command.cancelOrder();
+        command.cancelOrder().orderId(1);
         return new InFlightCommand(command.buffer(), 0, command.length(), 1, Long.MAX_VALUE, null);
     }
 
