@@ -378,7 +378,8 @@
         <field name="newDisplayed" id="17" type="int64" sinceVersion="1" presence="optional"
                description="Iceberg that keeps its priority: what is displayed now; null: newLeaves"/>
         <field name="newStopPrice" id="18" type="int64" sinceVersion="1" presence="optional"
-               description="The order waits: for its trigger at this price, or with 0 for its turn. No level is touched (instrumentSequence 0)"/>
+               description="The order waits: for its trigger at this price, or with 0 for its turn. No level is touched (instrumentSequence 0),
+            unless it is a stop-loss in the book of an auction"/>
     </sbe:message>
     <sbe:message name="OrderTerms" id="46" sinceVersion="1" description="Right behind OrderAccepted, if any of these is not 0">
         <field name="orderId" id="1" type="uint64"/>

@@ -52,9 +52,7 @@ final class AmendOrderHandler implements CommandHandler {
         final EngineOrder order = decoder.orderId() != 0
                 ? state.openOrders.get(account, decoder.orderId())
                 : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
-        if (order == null
-                || order.waitingPlace == OrderPlace.TRIGGERED
-                        && !execution.stopLosses().isStopLoss(order)) {
+        if (order == null || awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
         if (order.isTied() && !isMove(order) || newStopPrice != 0 && !state.knowsVersion2()) {
@@ -71,6 +69,11 @@ final class AmendOrderHandler implements CommandHandler {
             reason = checkAccess(order, command.now());
         }
         return reason == RejectReason.NONE ? amend(order, command, outcome) : reason;
+    }
+
+    /** Whether an order has been triggered, and waits for its turn or for the end of an auction. */
+    private static boolean awaitsExecution(final EngineOrder order) {
+        return order.waitingPlace == OrderPlace.TRIGGERED || order.isResting() && !order.mayRest;
     }
 
     private boolean isMove(final EngineOrder order) {
@@ -98,7 +101,7 @@ final class AmendOrderHandler implements CommandHandler {
             }
         }
 
-        final boolean mayHaveStopPrice = order.waitingPlace != null
+        final boolean mayHaveStopPrice = (order.waitingPlace != null || order.isMarket())
                 && OrderTypes.hasStopPrice(order.type())
                 && newStopPrice > 0
                 && !wouldUndoTrigger(order);
@@ -114,7 +117,7 @@ final class AmendOrderHandler implements CommandHandler {
      */
     private boolean wouldUndoTrigger(final EngineOrder order) {
         final long lastPrice = order.instrument.lastPrice;
-        return order.has(OrderFlag.SUSPENDED)
+        return (order.has(OrderFlag.SUSPENDED) || order.isResting())
                 && newStopTicks(order) != order.stopTicks
                 && (order.isBuy() ? newStopPrice > lastPrice : newStopPrice < lastPrice);
     }
@@ -148,7 +151,10 @@ final class AmendOrderHandler implements CommandHandler {
     }
 
     private boolean isReductionInPlace(final EngineOrder order) {
-        return order.isResting() && newTicks(order) == order.price() && newLots(order) < order.quantityLots;
+        return order.isResting()
+                && newTicks(order) == order.price()
+                && (!order.isMarket() || newStopTicks(order) == order.stopTicks)
+                && newLots(order) < order.quantityLots;
     }
 
     private RejectReason amend(final EngineOrder order, final Command command, final Outcome outcome) {
@@ -167,6 +173,7 @@ final class AmendOrderHandler implements CommandHandler {
         }
         if (newStopTicks(order) != order.stopTicks
                 && !order.has(OrderFlag.PENDING | OrderFlag.SUSPENDED)
+                && !order.isResting()
                 && order.wouldTriggerAt(newStopTicks(order))) {
             return RejectReason.WOULD_TRIGGER;
         }
@@ -189,7 +196,9 @@ final class AmendOrderHandler implements CommandHandler {
         if (hold - holder.hold > account.available(order.heldAsset())) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (leaves > oldLeaves && order.mayRest && !order.instrument.hasRoomFor(order, leaves - oldLeaves)) {
+        if (leaves > oldLeaves
+                && (order.mayRest || order.isResting())
+                && !order.instrument.hasRoomFor(order, leaves - oldLeaves)) {
             return RejectReason.QUANTITY_TOO_LARGE;
         }
 
@@ -211,6 +220,12 @@ final class AmendOrderHandler implements CommandHandler {
         if (order.linked != null) {
             order.linked.chargeTo(budget);
         }
+        if (!inPlace && state.hasGroups() && state.connections.get(account, command.connectionId()) != null) {
+            takeOver(order, command.connectionId());
+            if (order.linked != null) {
+                takeOver(order.linked, command.connectionId());
+            }
+        }
         if (order.list != null && leaves > oldLeaves) {
             order.list.exemptKey = 0;
         }
@@ -224,6 +239,16 @@ final class AmendOrderHandler implements CommandHandler {
             replace(order, ticks, leaves, outcome);
         }
         return RejectReason.NONE;
+    }
+
+    /**
+     * Moves an order to the connection that has amended it. An order with a trigger, or of a list or pair, stays
+     * without one if it had none: moving a stop-loss must not make it end with a session.
+     */
+    private void takeOver(final EngineOrder order, final long connectionId) {
+        if (order.connectionId != 0 || order.isLimit() && order.linked == null && order.list == null) {
+            state.connections.assign(order, connectionId);
+        }
     }
 
     private RejectReason checkLimits(final EngineOrder order, final long ticks, final long leaves) {
@@ -268,7 +293,9 @@ final class AmendOrderHandler implements CommandHandler {
         final long oldVisible = order.visible();
         order.instrument.book.remove(order);
         order.reopen(ticks, leaves);
-        events.amended(order, oldTicks, oldLeaves, oldVisible, false);
+        final boolean movesStop = newStopTicks(order) != order.stopTicks;
+        order.stopTicks = newStopTicks(order);
+        events.amended(order, oldTicks, oldLeaves, oldVisible, false, movesStop);
         execution.execute(order, outcome);
     }
 

@@ -1,11 +1,13 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.util.function.Consumer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Lets triggered orders take part in a call auction. They enter the book just before it is uncrossed, and those that
- * cannot rest leave it right afterwards, so no market order is in the book between two commands.
+ * Lets triggered orders take part in a call auction. They enter the book as soon as the auction collects orders, so
+ * that traders see them and can respond; before encoding version 11, only just before it is uncrossed. Those that
+ * cannot rest leave the book before continuous trading resumes.
  */
 final class AuctionEntrants {
     /**
@@ -14,6 +16,7 @@ final class AuctionEntrants {
     private final LongArrayList ids = new LongArrayList();
 
     private final Outcome unused = new Outcome();
+    private final Consumer<EngineOrder> leaverCollector = this::collectIfLeaving;
     private final ExchangeState state;
     private final OrderExecution execution;
 
@@ -22,6 +25,7 @@ final class AuctionEntrants {
         this.execution = execution;
     }
 
+    /** Puts the remaining triggered orders into a book that is about to be uncrossed. */
     void enter(final Instrument instrument) {
         ids.clear();
         if (!state.knowsVersion9()) {
@@ -30,15 +34,27 @@ final class AuctionEntrants {
         execution.exits().catchUp(unused);
         instrument.triggers.collectTriggered(ids);
         for (int i = 0; i < ids.size(); i++) {
-            final EngineOrder order = state.openOrders.get(ids.getLong(i));
-            if (order != null && mayEnter(order)) {
-                execution.cascade().fire(order, unused);
-            }
+            admit(ids.getLong(i), unused);
+        }
+    }
+
+    /** Puts triggered orders into the book of a running auction. The outcome is updated if its order is among them. */
+    void show(final Instrument instrument, final Outcome outcome) {
+        ids.clear();
+        instrument.triggers.collectTriggered(ids);
+        for (int i = 0; i < ids.size(); i++) {
+            admit(ids.getLong(i), outcome);
+            execution.exits().catchUp(outcome);
         }
     }
 
     /** Removes unfilled entrants from the book after the auction, unless they can rest. */
     void leave(final Instrument instrument) {
+        if (state.hasGroups()) {
+            // The entrants may have come with any earlier command, or with a snapshot.
+            ids.clear();
+            instrument.forEachResting(leaverCollector);
+        }
         for (int i = 0; i < ids.size(); i++) {
             final EngineOrder order = state.openOrders.get(ids.getLong(i));
             if (order == null || !order.isResting()) {
@@ -50,6 +66,19 @@ final class AuctionEntrants {
             } else if (!order.mayRest) {
                 execution.cancelRemainder(order, null);
             }
+        }
+    }
+
+    private void admit(final long id, final Outcome outcome) {
+        final EngineOrder order = state.openOrders.get(id);
+        if (order != null && mayEnter(order)) {
+            execution.cascade().fire(order, outcome);
+        }
+    }
+
+    private void collectIfLeaving(final EngineOrder order) {
+        if (!order.mayRest || execution.stopLosses().needsStandby(order)) {
+            ids.addLong(order.id);
         }
     }
 

@@ -19,8 +19,8 @@ final class CallAuction {
             final MarketEvents events,
             final TradeSettlement settlement,
             final ExchangeState state,
-            final OrderExecution execution) {
-        entrants = new AuctionEntrants(state, execution);
+            final AuctionEntrants entrants) {
+        this.entrants = entrants;
         this.state = state;
         this.events = events;
         this.settlement = settlement;
@@ -48,6 +48,11 @@ final class CallAuction {
         } while (instrument.book.isCrossed());
         entrants.leave(instrument);
         return state.nextTradeId != tradesBefore;
+    }
+
+    /** Clears the book of the entrants of an auction that was interrupted and does not need to be resumed. */
+    void abandon(final Instrument instrument) {
+        entrants.leave(instrument);
     }
 
     /** Lowest price of the trades of the last auction, in ticks. */

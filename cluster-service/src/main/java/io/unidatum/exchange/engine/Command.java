@@ -8,6 +8,7 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -148,6 +149,11 @@ final class Command {
     /** Whether the handler must stop after its checks, and change nothing. */
     boolean isTest() {
         return isTest;
+    }
+
+    /** Whether a well-formed command is one that no limit may refuse. */
+    boolean reducesRisk() {
+        return RiskReduction.appliesTo(buffer, offset);
     }
 
     /** Hashes all bytes except validUntil, which a sender may extend when it retries. */

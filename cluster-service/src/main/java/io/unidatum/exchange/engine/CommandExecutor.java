@@ -123,7 +123,7 @@ final class CommandExecutor {
         state.positions.dropUnused();
         state.commandNumber++;
         framer.begin(command.now(), state.encodingVersion);
-        final RejectReason reason = router.handler(command).onCommand(command, outcome);
+        final RejectReason reason = router.handle(command, outcome);
         final long lastOfHandler = framer.lastOfCommand();
         if (state.knowsVersion6()) {
             cascade.run(outcome);

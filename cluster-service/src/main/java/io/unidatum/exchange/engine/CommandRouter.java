@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -93,8 +94,8 @@ final class CommandRouter {
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
-        final MarketStatus market =
-                new MarketStatus(state, markets, new CallAuction(markets, settlement, state, execution), execution);
+        final MarketStatus market = new MarketStatus(
+                state, markets, new CallAuction(markets, settlement, state, execution.entrants()), execution);
         execution.market(market);
         genesis = new GenesisHandler(state, admin, accounts);
         connectionWatch = new ConnectionWatch(state, protection, cancellation);
@@ -116,7 +117,7 @@ final class CommandRouter {
                 new MassQuoteDecoder(),
                 2,
                 GATEWAY,
-                new MassQuoteHandler(state, orders, acceptance, orderEvents, execution));
+                new MassQuoteHandler(state, framer, orders, acceptance, orderEvents, execution));
         add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, orders, acceptance, execution));
         add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, orders, acceptance, execution));
         add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
@@ -155,7 +156,11 @@ final class CommandRouter {
         add(new GenesisDecoder(), 1, OPERATOR, genesis);
         add(new SetPrincipalDecoder(), 1, OPERATOR, new SetPrincipalHandler(state, admin));
         add(new RecordStateHashDecoder(), 1, OPERATOR, stateHash);
-        add(new SetEncodingVersionDecoder(), 1, OPERATOR, new SetEncodingVersionHandler(state, framer, admin));
+        add(
+                new SetEncodingVersionDecoder(),
+                1,
+                OPERATOR,
+                new SetEncodingVersionHandler(state, framer, admin, execution));
         add(new SetCapacityDecoder(), 10, OPERATOR, new SetCapacityHandler(state, admin));
         add(new RaiseIdsDecoder(), 4, OPERATOR, new RaiseIdsHandler(state, stateHash));
 
@@ -207,8 +212,12 @@ final class CommandRouter {
         return state.encodingVersion < routes[command.templateId()].encodingVersion() && state.initialised;
     }
 
-    CommandHandler handler(final Command command) {
-        return routes[command.templateId()].handler();
+    /** Runs the handler of a well-formed command. */
+    RejectReason handle(final Command command, final Outcome outcome) {
+        if (command.connectionId() != 0 && wouldOutliveConnection(command)) {
+            return RejectReason.UNKNOWN_CONNECTION;
+        }
+        return routes[command.templateId()].handler().onCommand(command, outcome);
     }
 
     /**
@@ -246,6 +255,21 @@ final class CommandRouter {
 
     DueWork dueWork() {
         return dueWork;
+    }
+
+    /**
+     * Whether a command places orders for a connection that has ended, as when a stalled gateway delivers it late.
+     * Nothing would ever cancel them.
+     */
+    private boolean wouldOutliveConnection(final Command command) {
+        if (!state.hasGroups()
+                || !CommandRules.isOrder(command.templateId())
+                || command.templateId() == AmendOrderDecoder.TEMPLATE_ID
+                || command.reducesRisk()) {
+            return false;
+        }
+        final Account account = state.accounts.get(command.account());
+        return account != null && state.connections.get(account, command.connectionId()) == null;
     }
 
     private long masterOf(final Command command) {

@@ -26,9 +26,10 @@ final class Connections {
         return connection;
     }
 
-    /** Returns the id if the account has such a connection, otherwise 0. */
-    long known(final Account account, final long id) {
-        return id == 0 || account.firstConnection == null || get(account, id) == null ? 0 : id;
+    /** Makes an order belong to a connection, or to none if that is not open or the order is to outlast it. */
+    void assign(final EngineOrder order, final long id) {
+        final boolean isWatched = id != 0 && !order.has(OrderFlag.KEEP_ON_DISCONNECT) && get(order.account, id) != null;
+        order.connectionId = isWatched ? id : 0;
     }
 
     /** Whether the account has the maximum number of connections. */

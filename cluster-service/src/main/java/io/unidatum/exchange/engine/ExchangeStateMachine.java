@@ -190,7 +190,7 @@ public final class ExchangeStateMachine {
         }
         RejectReason reason = access.check(command);
         if (reason == RejectReason.NONE) {
-            reason = router.handler(command).onCommand(command, outcome);
+            reason = router.handle(command, outcome);
         }
         return reason == RejectReason.NONE
                 ? responses.writeTested(command, outcome.tested, framer.lastSequence())

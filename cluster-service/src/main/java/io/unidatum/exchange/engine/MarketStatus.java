@@ -70,6 +70,9 @@ final class MarketStatus {
         }
         final boolean uncrosses = instrument.status == InstrumentStatus.AUCTION && trades(status);
         final boolean hasTraded = uncrosses && auction.uncross(instrument);
+        if (state.hasGroups() && !uncrosses && trades(status) && !trades(instrument.status)) {
+            auction.abandon(instrument);
+        }
         final long until = durationNs == 0 ? Deadlines.NEVER : state.time + durationNs;
         instrument.status(status);
         if (durationNs == 0) {
@@ -81,7 +84,7 @@ final class MarketStatus {
         if (hasTraded) {
             resumption.onAuctionTraded(instrument, auction.lowest(), auction.highest());
         }
-        if (trades(status)) {
+        if (trades(status) || status == InstrumentStatus.AUCTION && state.hasGroups()) {
             resumption.onResumed(instrument);
         }
     }

@@ -1,20 +1,25 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.book.Prevention;
+import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Handles MassQuote, which atomically replaces all of an account's quotes in an instrument. */
+/**
+ * Handles MassQuote, which atomically replaces all of an account's quotes in an instrument. With the flag skipCrossing,
+ * the old quotes never stay because the new ones cannot be placed: that would let a stranger's order or fill pin them.
+ */
 final class MassQuoteHandler implements CommandHandler {
     private static final ClientOrderId NO_CLIENT_ORDER_ID = new ClientOrderId();
 
     private final MassQuoteDecoder decoder = new MassQuoteDecoder();
     private final QuoteLevels levels = new QuoteLevels();
-    /** A scratch outcome, because the results of individual levels are not reported. */
+    /** A scratch outcome, because only events report what happens to the order of a level. */
     private final Outcome ignoredOutcome = new Outcome();
 
     private final ExchangeState state;
+    private final JournalFramer framer;
     private final CurrentRates rates;
     private final QuoteRules rules;
     private final OrderFactory orders;
@@ -24,11 +29,13 @@ final class MassQuoteHandler implements CommandHandler {
 
     MassQuoteHandler(
             final ExchangeState state,
+            final JournalFramer framer,
             final OrderFactory orders,
             final OrderAcceptance acceptance,
             final OrderEvents events,
             final OrderExecution execution) {
         this.state = state;
+        this.framer = framer;
         this.rates = new CurrentRates(state);
         this.rules = new QuoteRules(state, orders, levels);
         this.orders = orders;
@@ -48,41 +55,79 @@ final class MassQuoteHandler implements CommandHandler {
         if (account == null) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
-        if (state.retention.isOrderEntrySuspended() && hasLevels(command)) {
+        final int flags = decoder.flags().getRaw();
+        final int knownFlags = OrderFlag.POST_ONLY | (state.hasGroups() ? QuoteSummary.FLAGS : 0);
+        if (state.retention.isOrderEntrySuspended() && hasLevels(command) && !skipsCrossing(flags & knownFlags)) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        final int flags = decoder.flags().getRaw();
-        final Prevention prevention = SelfTrades.prevention(decoder.selfTradePrevention());
-        if (prevention == null || (flags & ~OrderFlag.POST_ONLY) != 0) {
+        if (!SelfTrades.isKnown(decoder.selfTradePreventionRaw(), state) || (flags & ~knownFlags) != 0) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final RejectReason reason = levels.read(decoder, instrument);
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
-        return quote(account, instrument, flags, prevention, command);
+        return reason == RejectReason.NONE ? quote(account, instrument, flags, command, outcome) : reason;
+    }
+
+    private static boolean skipsCrossing(final int flags) {
+        return (flags & OrderFlag.SKIP_CROSSING) != 0;
     }
 
     private RejectReason quote(
             final Account account,
             final Instrument instrument,
             final int flags,
-            final Prevention prevention,
-            final Command command) {
-        final boolean hasLevels = levels.size() != 0;
-        if (hasLevels) {
-            final RejectReason access = checkAccess(account, instrument, flags, command.now());
-            if (access != RejectReason.NONE) {
-                return access;
+            final Command command,
+            final Outcome outcome) {
+        final long skipped = skipsCrossing(flags) ? rules.crossingLevels(account, instrument) : 0;
+        levels.remove(skipped);
+        final RejectReason refusal =
+                levels.size() == 0 ? RejectReason.NONE : check(account, instrument, flags, command);
+        if (refusal != RejectReason.NONE) {
+            if (!skipsCrossing(flags)) {
+                return refusal;
             }
-            if (state.knowsVersion6() && levels.isAnyTooSmall(instrument)) {
-                return RejectReason.ORDER_TOO_SMALL;
-            }
+            levels.clear();
         }
+        if (levels.size() != 0) {
+            account.countOrder(command.now());
+        }
+        if ((flags & QuoteSummary.FLAGS) != 0) {
+            outcome.quotes(state.nextOrderId, levels.keptLevels(), skipped, framer.lastSequence(), refusal);
+        }
+        final boolean isPostOnly = (flags & (OrderFlag.POST_ONLY | OrderFlag.SKIP_CROSSING)) != 0;
+        replace(
+                positionOf(account, instrument),
+                OrderFlag.MASS_QUOTE | (isPostOnly ? OrderFlag.POST_ONLY : 0),
+                command);
+        return RejectReason.NONE;
+    }
+
+    /** Checks one or more levels, and pairs them with the quotes that they keep. */
+    private RejectReason check(
+            final Account account, final Instrument instrument, final int flags, final Command command) {
+        RejectReason reason = checkAccess(account, instrument, flags, command.now());
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        if (state.knowsVersion6() && levels.isAnyTooSmall(instrument)) {
+            return RejectReason.ORDER_TOO_SMALL;
+        }
+        final AccountPosition position = positionOf(account, instrument);
+        levels.match(position.quotes);
+        reason = rules.check(position);
+        if (reason == RejectReason.NONE
+                && (flags & OrderFlag.POST_ONLY) != 0
+                && rules.crossingLevels(account, instrument) != 0) {
+            reason = RejectReason.POST_ONLY_WOULD_TAKE;
+        }
+        return reason == RejectReason.NONE ? rules.checkSpending(position, command) : reason;
+    }
+
+    /** Returns the position that has the account's quotes, which may then be changed. */
+    private AccountPosition positionOf(final Account account, final Instrument instrument) {
         final AccountPosition position = state.positions.obtain(account, instrument);
         if (position.quotes == null) {
             position.quotes = new Quotes();
@@ -91,34 +136,28 @@ final class MassQuoteHandler implements CommandHandler {
         for (int i = 0; i < position.quotes.size(); i++) {
             state.barrier.preserve(position.quotes.get(i));
         }
-        levels.match(position.quotes);
-        if (hasLevels) {
-            RejectReason reason = rules.check(position);
-            if (reason == RejectReason.NONE
-                    && (flags & OrderFlag.POST_ONLY) != 0
-                    && rules.wouldTake(account, instrument)) {
-                reason = RejectReason.POST_ONLY_WOULD_TAKE;
-            }
-            if (reason == RejectReason.NONE) {
-                reason = rules.checkSpending(position, command);
-            }
-            if (reason != RejectReason.NONE) {
-                return reason;
-            }
-            account.countOrder(command.now());
-        }
+        return position;
+    }
+
+    private void replace(final AccountPosition position, final int orderFlags, final Command command) {
         cancelOthers(position.quotes);
         for (int i = 0; i < position.quotes.size(); i++) {
-            acceptance.charge(position.quotes.get(i), command);
+            acceptance.takeOver(position.quotes.get(i), command);
         }
         reduceKept(position.quotes);
         raiseKept(position.quotes);
-        placeNew(position, flags | OrderFlag.MASS_QUOTE, prevention, command);
-        return RejectReason.NONE;
+        placeNew(
+                position,
+                orderFlags,
+                SelfTrades.prevention(SelfTrades.chosen(decoder.selfTradePreventionRaw())),
+                command);
     }
 
     private RejectReason checkAccess(
             final Account account, final Instrument instrument, final int flags, final long now) {
+        if (state.retention.isOrderEntrySuspended()) {
+            return RejectReason.ORDER_ENTRY_SUSPENDED;
+        }
         if (account.isBlocked()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
@@ -131,7 +170,7 @@ final class MassQuoteHandler implements CommandHandler {
             case CANCEL_ONLY:
                 return RejectReason.INSTRUMENT_CANCEL_ONLY;
             case POST_ONLY:
-                if ((flags & OrderFlag.POST_ONLY) == 0 && rules.wouldTake(account, instrument)) {
+                if ((flags & OrderFlag.POST_ONLY) == 0 && rules.crossingLevels(account, instrument) != 0) {
                     return RejectReason.INSTRUMENT_POST_ONLY;
                 }
                 break;

@@ -46,7 +46,7 @@ final class NewOcoHandler implements CommandHandler {
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        final RejectReason reason = OcoRules.check(decoder, instrument, command.now(), NewOrderRules.knownFlags(state));
+        final RejectReason reason = OcoRules.check(decoder, instrument, command.now(), state);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -100,8 +100,8 @@ final class NewOcoHandler implements CommandHandler {
         order.flags = flags;
         order.prevention(
                 order.has(OrderFlag.PERSISTENT)
-                        ? SelfTrades.ofStopLoss(decoder.selfTradePrevention())
-                        : SelfTrades.prevention(decoder.selfTradePrevention()));
+                        ? SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw()))
+                        : SelfTrades.prevention(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         order.expireTime = OrderDraft.expireTime(decoder.timeInForce(), decoder.expireTime(), command.now());
         return order;

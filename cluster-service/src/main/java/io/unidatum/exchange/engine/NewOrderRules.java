@@ -46,15 +46,15 @@ final class NewOrderRules {
     }
 
     /** Whether every enum field and flag has a known value. */
-    static boolean areEnumsKnown(final NewOrderDecoder order, final int knownFlags) {
+    static boolean areEnumsKnown(final NewOrderDecoder order, final ExchangeState state) {
         return order.side() != Side.SBE_UNKNOWN
                 && order.side() != Side.NULL_VAL
                 && order.orderType() != OrderType.SBE_UNKNOWN
                 && order.orderType() != OrderType.NULL_VAL
                 && order.timeInForce() != TimeInForce.SBE_UNKNOWN
                 && order.timeInForce() != TimeInForce.NULL_VAL
-                && order.selfTradePrevention() != SelfTradePrevention.SBE_UNKNOWN
-                && (order.flags().getRaw() & ~knownFlags) == 0;
+                && SelfTrades.isKnown(order.selfTradePreventionRaw(), state)
+                && (order.flags().getRaw() & ~knownFlags(state)) == 0;
     }
 
     /**
@@ -91,7 +91,7 @@ final class NewOrderRules {
     static boolean isPlain(final NewOrderDecoder order) {
         final OrderType type = order.orderType();
         final TimeInForce timeInForce = order.timeInForce();
-        final SelfTradePrevention prevention = order.selfTradePrevention();
+        final SelfTradePrevention prevention = SelfTrades.chosen(order.selfTradePreventionRaw());
         return (type == OrderType.LIMIT && (timeInForce == TimeInForce.GTC || timeInForce == TimeInForce.IOC)
                         || type == OrderType.MARKET && timeInForce == TimeInForce.IOC)
                 && (prevention == SelfTradePrevention.CANCEL_NEWEST || prevention == SelfTradePrevention.NULL_VAL)

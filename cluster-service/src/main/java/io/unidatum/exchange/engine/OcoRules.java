@@ -1,6 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
@@ -11,8 +10,8 @@ final class OcoRules {
     private OcoRules() {}
 
     static RejectReason check(
-            final NewOcoDecoder oco, final Instrument instrument, final long now, final int knownFlags) {
-        if (!areEnumsKnown(oco, knownFlags)) {
+            final NewOcoDecoder oco, final Instrument instrument, final long now, final ExchangeState state) {
+        if (!areEnumsKnown(oco, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final TimeInForce timeInForce = oco.timeInForce();
@@ -50,13 +49,13 @@ final class OcoRules {
         return oco.stopLimitPrice() == 0 ? RejectReason.NONE : OrderRules.checkPrice(instrument, oco.stopLimitPrice());
     }
 
-    private static boolean areEnumsKnown(final NewOcoDecoder oco, final int knownFlags) {
+    private static boolean areEnumsKnown(final NewOcoDecoder oco, final ExchangeState state) {
         return oco.side() != Side.SBE_UNKNOWN
                 && oco.side() != Side.NULL_VAL
                 && oco.timeInForce() != TimeInForce.SBE_UNKNOWN
                 && oco.timeInForce() != TimeInForce.NULL_VAL
-                && oco.selfTradePrevention() != SelfTradePrevention.SBE_UNKNOWN
-                && (oco.flags().getRaw() & ~knownFlags) == 0;
+                && SelfTrades.isKnown(oco.selfTradePreventionRaw(), state)
+                && (oco.flags().getRaw() & ~NewOrderRules.knownFlags(state)) == 0;
     }
 
     private static boolean isPrintable(final NewOcoDecoder oco, final int idOffset) {

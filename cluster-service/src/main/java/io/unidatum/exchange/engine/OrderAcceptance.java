@@ -36,15 +36,21 @@ final class OrderAcceptance {
     void identify(final EngineOrder order, final Command command, final ClientOrderId clientOrderId) {
         order.id = state.nextOrderId++;
         order.acceptedTime = command.now();
-        order.connectionId = order.has(OrderFlag.KEEP_ON_DISCONNECT)
-                ? 0
-                : state.connections.known(order.account, command.connectionId());
+        state.connections.assign(order, command.connectionId());
         clientOrderId.copyTo(order, state.hashing);
     }
 
     /** Charges an order to the spending limit of the command's API key. */
     void charge(final EngineOrder order, final Command command) {
         order.chargeTo(budgetOf(order, command));
+    }
+
+    /** Gives a quote that a mass quote keeps the spending limit and the connection that a new one would get. */
+    void takeOver(final EngineOrder quote, final Command command) {
+        charge(quote, command);
+        if (state.hasGroups()) {
+            state.connections.assign(quote, command.connectionId());
+        }
     }
 
     /** Places the order's hold and writes its acceptance events. */

@@ -134,7 +134,7 @@ final class OrderDraft {
             return RejectReason.WOULD_TRIGGER;
         }
         if (state.knowsVersion9() && OrderTypes.stopsLoss(order.type())) {
-            order.prevention(SelfTrades.ofStopLoss(decoder.selfTradePrevention()));
+            order.prevention(SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         }
         if (order.isMarket()) {
             final long ticks = Protection.ticks(
@@ -156,7 +156,7 @@ final class OrderDraft {
     }
 
     private RejectReason checkKind() {
-        if (!NewOrderRules.areEnumsKnown(decoder, NewOrderRules.knownFlags(state))) {
+        if (!NewOrderRules.areEnumsKnown(decoder, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         return NewOrderRules.isPlain(decoder) || state.knowsVersion2() && NewOrderRules.isSupported(decoder)
@@ -177,8 +177,8 @@ final class OrderDraft {
         order.flags = decoder.flags().getRaw();
         order.prevention(
                 order.has(OrderFlag.PERSISTENT)
-                        ? SelfTrades.ofStopLoss(decoder.selfTradePrevention())
-                        : SelfTrades.prevention(decoder.selfTradePrevention()));
+                        ? SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw()))
+                        : SelfTrades.prevention(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         order.guarded(order.has(OrderFlag.REDUCE_ONLY));
         order.iceberg(order.instrument.lots(decoder.displayQuantity()));
         order.stopTicks = order.instrument.ticks(decoder.stopPrice());

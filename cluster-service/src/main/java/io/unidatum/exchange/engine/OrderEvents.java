@@ -124,12 +124,23 @@ final class OrderEvents {
             final long oldLeavesLots,
             final long oldVisibleLots,
             final boolean priorityKept) {
+        amended(order, oldTicks, oldLeavesLots, oldVisibleLots, priorityKept, false);
+    }
+
+    /** As above. The stop price is reported if the order is outside the book, or if the amendment has moved it. */
+    void amended(
+            final EngineOrder order,
+            final long oldTicks,
+            final long oldLeavesLots,
+            final long oldVisibleLots,
+            final boolean priorityKept,
+            final boolean hasMovedStop) {
         final Account account = order.account;
         final Instrument instrument = order.instrument;
         final int balance = account.find(order.heldAsset());
         final boolean iceberg = order.display() != 0;
         final boolean waiting = order.waitingPlace != null;
-        final int at = iceberg || waiting
+        final int at = iceberg || waiting || hasMovedStop
                 ? framer.event(
                         OrderAmendedEncoder.TEMPLATE_ID, OrderAmendedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1)
                 : framer.event(OrderAmendedEncoder.TEMPLATE_ID, AMENDED_LENGTH_0);
@@ -162,7 +173,7 @@ final class OrderEvents {
                     instrument.quantity(oldVisibleLots),
                     priorityKept ? instrument.quantity(order.visible()) : OrderAmendedEncoder.newDisplayedNullValue(),
                     OrderAmendedEncoder.newStopPriceNullValue());
-        } else if (waiting) {
+        } else if (waiting || hasMovedStop) {
             putDisplayed(
                     to,
                     at,

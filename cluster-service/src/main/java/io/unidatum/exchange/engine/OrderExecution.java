@@ -16,6 +16,7 @@ final class OrderExecution implements MarketResumption {
     private final Exits exits;
     private final StopLosses stopLosses;
     private final MakerProtections protections;
+    private final AuctionEntrants entrants;
     private MarketStatus market;
     /** The lots that self-trade prevention last removed from the order being executed. */
     private long decrementedLots;
@@ -31,6 +32,7 @@ final class OrderExecution implements MarketResumption {
         exits = new Exits(state, events, this);
         protections = new MakerProtections(state, firmEvents, new MassCancellation(state, this));
         stopLosses = new StopLosses(state, events, exits);
+        entrants = new AuctionEntrants(state, this);
         cascade = new TriggerCascade(state, events, specialEvents, this, exits);
     }
 
@@ -44,6 +46,10 @@ final class OrderExecution implements MarketResumption {
 
     StopLosses stopLosses() {
         return stopLosses;
+    }
+
+    AuctionEntrants entrants() {
+        return entrants;
     }
 
     Exits exits() {

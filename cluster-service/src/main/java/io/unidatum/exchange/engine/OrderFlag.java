@@ -31,5 +31,10 @@ final class OrderFlag {
     /** Either bit marks an order outside the book whose trigger has already been reported. */
     static final int SUSPENDED = INTERRUPTED | STANDBY;
 
+    /** Options of a mass quote, which its orders do not inherit. */
+    static final int REPORT_LEVELS = OrderFlagsEncoder.reportLevels(NONE, true);
+
+    static final int SKIP_CROSSING = OrderFlagsEncoder.skipCrossing(NONE, true);
+
     private OrderFlag() {}
 }

@@ -54,6 +54,20 @@ final class Outcome {
         fee = order.netFee();
     }
 
+    /** Sets the fields of a {@link io.unidatum.exchange.protocol.QuoteSummary}. */
+    void quotes(
+            final long firstOrderId,
+            final long keptLevels,
+            final long skippedLevels,
+            final long priorSequence,
+            final RejectReason refusal) {
+        orderId = firstOrderId;
+        filledQuantity = keptLevels;
+        leavesQuantity = skippedLevels;
+        filledNotional = priorSequence;
+        fee = refusal.value();
+    }
+
     /** Copies the state of an order whose remaining quantity has just been cancelled. */
     void cancelledOrder(final EngineOrder order, final CancelReason reason) {
         order(order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);

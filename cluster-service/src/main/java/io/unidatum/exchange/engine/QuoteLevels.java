@@ -13,6 +13,10 @@ final class QuoteLevels {
     private final long[] ticks = new long[Quotes.MAX];
     private final long[] lots = new long[Quotes.MAX];
     private final EngineOrder[] kept = new EngineOrder[Quotes.MAX];
+
+    /** Each level's index in the command, which differs from its own once levels have been removed. */
+    private final int[] origins = new int[Quotes.MAX];
+
     private int size;
 
     int size() {
@@ -81,6 +85,33 @@ final class QuoteLevels {
         return false;
     }
 
+    /** Removes each level whose bit is set. Call this before {@link #match}. */
+    void remove(final long bits) {
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            if ((bits >>> i & 1) == 0) {
+                sides[count] = sides[i];
+                ticks[count] = ticks[i];
+                lots[count] = lots[i];
+                origins[count++] = origins[i];
+            }
+        }
+        size = count;
+    }
+
+    void clear() {
+        size = 0;
+    }
+
+    /** Returns a bit for each level of the command that keeps an existing quote. */
+    long keptLevels() {
+        long bits = 0;
+        for (int i = 0; i < size; i++) {
+            bits |= kept[i] == null ? 0 : 1L << origins[i];
+        }
+        return bits;
+    }
+
     /** Pairs each level with the existing quote at the same side and price, if any. */
     void match(final Quotes present) {
         for (int i = 0; i < size; i++) {
@@ -117,6 +148,7 @@ final class QuoteLevels {
             sides[size] = side == Side.BUY ? BookSide.BUY : BookSide.SELL;
             ticks[size] = instrument.ticks(level.price());
             lots[size] = instrument.lots(level.quantity());
+            origins[size] = size;
             size++;
         }
         return reason;

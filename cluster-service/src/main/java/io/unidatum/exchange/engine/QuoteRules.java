@@ -26,17 +26,16 @@ final class QuoteRules {
         this.levels = levels;
     }
 
-    /** Whether a level would trade with an order other than the quotes to be replaced. */
-    boolean wouldTake(final Account account, final Instrument instrument) {
+    /** Returns a bit for each level that would trade with an order other than the quotes to be replaced. */
+    long crossingLevels(final Account account, final Instrument instrument) {
         if (instrument.status == InstrumentStatus.AUCTION) {
-            return false;
+            return 0;
         }
+        long bits = 0;
         for (int i = 0; i < levels.size(); i++) {
-            if (wouldTake(account, instrument, levels.side(i), levels.ticks(i))) {
-                return true;
-            }
+            bits |= wouldTake(account, instrument, levels.side(i), levels.ticks(i)) ? 1L << i : 0;
         }
-        return false;
+        return bits;
     }
 
     /** Checks risk limits, order capacity and funds. */

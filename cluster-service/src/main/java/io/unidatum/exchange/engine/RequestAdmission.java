@@ -4,16 +4,7 @@ import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Role;
-import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
-import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
-import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
-import io.unidatum.exchange.sbe.order.MassCancelDecoder;
-import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
-import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
-import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
-import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
-import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
 /**
  * Decides whether the request store has room for a new request. Part of the store is reserved for low-volume firms and
@@ -47,7 +38,7 @@ final class RequestAdmission {
             return Verdict.REMEMBER;
         }
         final Capacity limits = state.capacity.limits();
-        final boolean isProtective = isProtective(command);
+        final boolean isProtective = command.reducesRisk();
         if (isProtective && excess < limits.requests() / HEADROOM_DIVISOR) {
             return Verdict.REMEMBER;
         }
@@ -60,10 +51,8 @@ final class RequestAdmission {
                 && requests.reserveUsedBy(firm) < limits.share(Resource.REQUESTS)) {
             return Verdict.REMEMBER_IN_RESERVE;
         }
-        // Numbered commands must not depend on room in the store, and a second epoch does no harm.
-        return isProtective || command.templateId() == OpenSenderDecoder.TEMPLATE_ID
-                ? Verdict.EXECUTE_ONLY
-                : Verdict.REFUSE;
+        // Executing such a command twice cannot spend funds.
+        return isProtective ? Verdict.EXECUTE_ONLY : Verdict.REFUSE;
     }
 
     /** The id of the master of the command's account; 0 if the account is unknown. */
@@ -80,22 +69,5 @@ final class RequestAdmission {
         return command.role() == Role.GATEWAY
                 ? command.templateId() == RequestWithdrawalDecoder.TEMPLATE_ID
                 : CommandProof.isNeeded(command.templateId(), command.account());
-    }
-
-    /**
-     * Whether the command only cancels orders or schedules their cancellation. Executing it twice cannot spend funds.
-     */
-    private static boolean isProtective(final Command command) {
-        return switch (command.templateId()) {
-            case CancelOrderDecoder.TEMPLATE_ID,
-                    MassCancelDecoder.TEMPLATE_ID,
-                    FirmMassCancelDecoder.TEMPLATE_ID,
-                    KillSwitchDecoder.TEMPLATE_ID,
-                    SetConnectionDecoder.TEMPLATE_ID,
-                    SetDeadManTimerDecoder.TEMPLATE_ID,
-                    SetFirmDeadManTimerDecoder.TEMPLATE_ID -> true;
-            case MassQuoteDecoder.TEMPLATE_ID -> command.tailWord(1) == 0;
-            default -> false;
-        };
     }
 }

@@ -17,6 +17,19 @@ final class SelfTrades {
     }
 
     /**
+     * Whether a command may have this code. From encoding version 11 on it may be 0, which is what most codecs leave in
+     * a field that was not set.
+     */
+    static boolean isKnown(final short code, final ExchangeState state) {
+        return code == 0 ? state.hasGroups() : SelfTradePrevention.get(code) != SelfTradePrevention.SBE_UNKNOWN;
+    }
+
+    /** Decodes a command's {@linkplain #isKnown known} code. Returns NULL_VAL if the sender chose no mode. */
+    static SelfTradePrevention chosen(final short code) {
+        return code == 0 ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get(code);
+    }
+
+    /**
      * Converts the protocol's value to the order book's mode. An absent value means cancel-newest. Returns null for an
      * unknown value.
      */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 
@@ -10,11 +11,17 @@ final class SetEncodingVersionHandler implements CommandHandler {
     private final ExchangeState state;
     private final JournalFramer framer;
     private final AdminEvents events;
+    private final MarketResumption resumption;
 
-    SetEncodingVersionHandler(final ExchangeState state, final JournalFramer framer, final AdminEvents events) {
+    SetEncodingVersionHandler(
+            final ExchangeState state,
+            final JournalFramer framer,
+            final AdminEvents events,
+            final MarketResumption resumption) {
         this.state = state;
         this.framer = framer;
         this.events = events;
+        this.resumption = resumption;
     }
 
     @Override
@@ -28,10 +35,18 @@ final class SetEncodingVersionHandler implements CommandHandler {
             state.deposits.resequence(framer.lastSequence() + 1);
         }
         if (!state.hasGroups() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
-            state.instruments.sorted().forEach(instrument -> instrument.assignPublicIds(state.barrier));
+            state.instruments.sorted().forEach(this::upgradeBook);
         }
         state.encodingVersion = decoder.encodingVersion();
         events.encodingVersionChanged(decoder.encodingVersion());
         return RejectReason.NONE;
+    }
+
+    /** Gives resting orders their public ids, and has a running auction show its triggered orders. */
+    private void upgradeBook(final Instrument instrument) {
+        instrument.assignPublicIds(state.barrier);
+        if (instrument.status == InstrumentStatus.AUCTION) {
+            resumption.onResumed(instrument);
+        }
     }
 }

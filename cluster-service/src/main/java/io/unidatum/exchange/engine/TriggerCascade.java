@@ -86,6 +86,9 @@ final class TriggerCascade {
     private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
+            if (instrument.status == InstrumentStatus.AUCTION && state.hasGroups()) {
+                execution.entrants().show(instrument, outcome);
+            }
             EngineOrder order = instrument.triggers.next(instrument.book);
             while (order != null && mayRun(instrument)) {
                 fire(order, outcome);

@@ -66,6 +66,23 @@ class StateMachineModelTest {
         });
     }
 
+    /** A node that has restarted from a snapshot without public ids must arrive at the same ones. */
+    @Test
+    void shouldDoWhatTheModelDoesWhenPublicIdsAndVisibleAuctionsAreSwitchedOn() {
+        Property.tries(10).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.CAPACITY);
+            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
+            final EngineUnderTest restored = new EngineUnderTest();
+            restored.restore(exchange.engine.snapshot());
+            final int restoredAt = exchange.log.size();
+            inputs.draw("between", Histories.upTo(30)).forEach(exchange::step);
+            exchange.switchOn(EncodingVersions.GROUPS);
+            inputs.draw("after", Histories.upTo(30)).forEach(exchange::step);
+            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
+            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
+        });
+    }
+
     /**
      * Sets the capacity limits close to the current usage, so that they are reached often. An engine that is restored
      * partway through must make the same decisions.

@@ -253,6 +253,7 @@ class StopLossTest {
     @Test
     void shouldOutliveItsConnectionOnlyIfAskedTo() {
         exchange.commands.connectionId = 7;
+        accept(exchange.trade(Market.MAKER, c -> c.setConnection(1, 0, ConnectionState.OPEN)));
         accept(exchange.trade(TRADER, c -> c.setConnection(1, 0, ConnectionState.OPEN)));
         bracket(stopLoss());
         final long ordinary = stopId;

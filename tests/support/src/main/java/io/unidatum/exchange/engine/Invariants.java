@@ -108,7 +108,11 @@ final class Invariants {
         final String name = context + ": order " + order.id;
         assertThat(order.leaves()).as(name).isPositive();
         assertThat(order.registered).as(name).isTrue();
-        assertThat(order.isResting() && !order.mayRest).as("%s: rests", name).isFalse();
+        final boolean mayAwaitAuction =
+                state.hasGroups() && order.isConditional() && !OrderRules.acceptsTriggeredOrders(order.instrument);
+        assertThat(order.isResting() && !order.mayRest && !mayAwaitAuction)
+                .as("%s: rests", name)
+                .isFalse();
         assertThat(state.openOrders.get(order.id)).as(name).isSameAs(order);
         final boolean coveredByLimitLeg = order.isSecondLeg();
         assertThat(order.hold).as("%s: hold", name).isEqualTo(coveredByLimitLeg ? 0 : order.worstHold());

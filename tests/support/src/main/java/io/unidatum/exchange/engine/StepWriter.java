@@ -107,8 +107,7 @@ final class StepWriter {
         }
         final byte[] message = message(step);
         final PrincipalKey key = administration.keyOf(step);
-        final boolean isGrouped =
-                model.encodingVersion() >= EncodingVersions.GROUPS && key == Exchange.GATEWAY && step.d() % 7 >= 5;
+        final boolean isGrouped = hasGroups() && key == Exchange.GATEWAY && step.d() % 7 >= 5;
         return new Input(now, key, sessionId, isGrouped ? groups.around(step, message) : message, false);
     }
 
@@ -233,7 +232,9 @@ final class StepWriter {
                 .selfTradePrevention(StepOrders.prevention(step))
                 .flags()
                 .clear()
-                .postOnly(step.b() % 3 == 2);
+                .postOnly(step.b() % 3 == 2)
+                .reportLevels(hasGroups() && step.a() % 2 == 1)
+                .skipCrossing(step.d() % 5 == 4 && (hasGroups() || step.a() % 20 == 19));
         final MassQuoteEncoder.QuotesEncoder quotes = e.quotesCount(count);
         for (int i = 0; i < count; i++) {
             final boolean buy = i % 2 == 0;
@@ -254,7 +255,8 @@ final class StepWriter {
         for (int i = 0; i < count; i++) {
             // The last kind is not allowed in a batch, so choose it rarely.
             final int kind = (step.a() + 2 * i) % 61;
-            inner.writeBytes(message(step.with(kinds[kind == 60 ? 6 : kind % 6], i + 1)));
+            final boolean isQuote = kind % 7 == 3 && (hasGroups() || kind == 59);
+            inner.writeBytes(message(step.with(isQuote ? Kind.MASS_QUOTE : kinds[kind == 60 ? 6 : kind % 6], i + 1)));
         }
         final BatchEncoder e = new BatchEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, account(step));
@@ -305,8 +307,18 @@ final class StepWriter {
                 .account(account)
                 // Each account has an API key whose id equals the account id.
                 .actor(step.b() % 5 < 2 ? account : step.b() % 5 == 2 ? FIRST_ACCOUNT : step.b() % 5 - 3)
-                .connectionId(step.d() % 2 == 1 ? 1 + step.d() % 3 : 0)
+                .connectionId(connectionId(step, account))
                 .validUntil(validUntil(step));
+    }
+
+    /** Chooses a connection. Once orders for a closed one are rejected, it seldom chooses such a one. */
+    private long connectionId(final Step step, final long account) {
+        final long id = step.d() % 2 == 1 ? 1 + step.d() % 3 : 0;
+        return !hasGroups() || model.hasConnection(account, id) || step.a() % 30 == 29 ? id : 0;
+    }
+
+    private boolean hasGroups() {
+        return model.encodingVersion() >= EncodingVersions.GROUPS;
     }
 
     private long validUntil(final Step step) {

@@ -19,6 +19,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -53,6 +54,9 @@ public final class RandomHistory {
     private final List<long[]> orders = new ArrayList<>();
     /** The id, account and fee of each open withdrawal. */
     private final List<long[]> withdrawals = new ArrayList<>();
+
+    /** The state last reported for each account and connection id. */
+    private final Map<List<Long>, ConnectionState> connectionStates = new HashMap<>();
 
     private final long[] withdrawalFees = new long[ASSETS + 1];
     private final Map<String, Integer> accepted = new TreeMap<>();
@@ -312,7 +316,7 @@ public final class RandomHistory {
     private void newOrder(final long account) {
         final HistoryCommands.Order order = anyOrder();
         order.clientOrderId = random.nextInt(4) == 0 ? "c-" + random.nextInt(1_000_000) : "";
-        order.connection = random.nextInt(4);
+        order.connection = anyConnection(account);
         String kind = "limit";
         final int dice = random.nextInt(100);
         if (encodingVersion == 1) {
@@ -466,7 +470,16 @@ public final class RandomHistory {
         };
         final ConnectionState state = states[random.nextInt(states.length)];
         final long grace = state == ConnectionState.OPEN ? SECOND * random.nextInt(3) : 0;
-        trade("connection", account, next(account).connection(1 + random.nextInt(3), state, grace));
+        final long id = 1 + random.nextInt(3);
+        trade("connection", account, next(account).connection(id, state, grace));
+        connectionStates.put(List.of(account, id), state);
+    }
+
+    /** Chooses a connection or none. From encoding version 11 on it must be open, or the order would be rejected. */
+    private long anyConnection(final long account) {
+        final long id = random.nextInt(4);
+        final boolean isOpen = connectionStates.get(List.of(account, id)) == ConnectionState.OPEN;
+        return isOpen || encodingVersion < EncodingVersions.GROUPS ? id : 0;
     }
 
     private void status() {

@@ -5,7 +5,6 @@ import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.common.Role;
-import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
@@ -14,7 +13,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
@@ -106,8 +104,7 @@ final class ModelAdministration {
     }
 
     private void numberRestingOrders(final ModelInstrument instrument) {
-        final List<ModelOrder> resting = new ArrayList<>(state.book(instrument, Side.BUY));
-        resting.addAll(state.book(instrument, Side.SELL));
+        final List<ModelOrder> resting = state.resting(instrument);
         resting.forEach(order -> order.publicId = resting.indexOf(order) + 1);
     }
 

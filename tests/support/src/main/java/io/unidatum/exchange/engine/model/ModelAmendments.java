@@ -26,12 +26,14 @@ final class ModelAmendments {
         final ModelAccount account = rules.account(command.account);
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
         Rejected.when(
-                order == null || order.place == OrderPlace.TRIGGERED && !state.isStopLoss(order),
+                order == null
+                        || (order.place == OrderPlace.TRIGGERED || order.rests() && !order.comesToRest())
+                                && !state.isStopLoss(order),
                 RejectReason.UNKNOWN_ORDER);
         Rejected.when(
                 exchange.lists.isTied(order) && !isMove(order, d) || state.encodingVersion < 2 && newStop != 0,
                 RejectReason.UNSUPPORTED);
-        if (!isSmallerInPlace(order, d)) {
+        if (!isSmallerInPlace(order, d, newStop)) {
             exchange.retention.checkNotSuspended();
         }
         checkValues(order, d, newStop);
@@ -69,6 +71,15 @@ final class ModelAmendments {
         order.key = key;
         if (order.partner != null) {
             order.partner.key = key;
+        }
+        if (state.encodingVersion >= 11
+                && !change.keepsPlace
+                && account.connections.containsKey(command.connectionId)) {
+            state.orders(o -> o == order || o == order.partner)
+                    .filter(o -> !o.keepOnDisconnect)
+                    .filter(o ->
+                            o.connectionId != 0 || o.type == OrderType.LIMIT && o.partner == null && o.listType == null)
+                    .forEach(o -> o.connectionId = command.connectionId);
         }
         if (grows) {
             order.exemptKey = 0;
@@ -120,10 +131,15 @@ final class ModelAmendments {
     /**
      * Whether the amendment only reduces a resting order. Compares whole ticks; an off-tick price is rejected later.
      */
-    private static boolean isSmallerInPlace(final ModelOrder order, final AmendOrderDecoder d) {
+    private static boolean isSmallerInPlace(final ModelOrder order, final AmendOrderDecoder d, final long newStop) {
         final ModelInstrument i = order.instrument;
         final boolean samePrice = d.newPrice() == 0 || d.newPrice() / i.tick == order.price / i.tick;
-        return order.rests() && samePrice && d.newQuantity() != 0 && d.newQuantity() / i.lot < order.quantity / i.lot;
+        final boolean sameStop = !order.isMarketType() || newStop == 0 || newStop / i.tick == order.stop / i.tick;
+        return order.rests()
+                && samePrice
+                && sameStop
+                && d.newQuantity() != 0
+                && d.newQuantity() / i.lot < order.quantity / i.lot;
     }
 
     private void checkValues(final ModelOrder order, final AmendOrderDecoder d, final long newStop) {
@@ -140,10 +156,10 @@ final class ModelAmendments {
         if (newStop != 0) {
             final long last = order.instrument.lastPrice;
             final boolean staysTriggered = newStop == order.stop || (order.isBuy() ? newStop <= last : newStop >= last);
-            final boolean may = !order.rests()
+            final boolean may = (!order.rests() || order.isMarketType())
                     && order.isWaitingType()
                     && order.type != OrderType.TRAILING_STOP
-                    && (!order.isSuspended() || staysTriggered);
+                    && (!order.isSuspended() && !order.rests() || staysTriggered);
             Rejected.when(!may, RejectReason.INVALID_STOP_PRICE);
             ModelOrderRules.checkStop(order.instrument, newStop);
         }
@@ -151,9 +167,12 @@ final class ModelAmendments {
 
     private void check(final ModelOrder order, final Change change) {
         final boolean waits = !order.rests();
-        change.keepsPlace = !waits && order.price == change.before.price() && order.leaves < change.before.leaves();
+        change.keepsPlace = !waits
+                && order.stop == change.oldStop
+                && order.price == change.before.price()
+                && order.leaves < change.before.leaves();
         checkAccess(order, change.keepsPlace);
-        if (waits && order.isMarketType() && order.stop != change.oldStop) {
+        if (order.isMarketType() && order.stop != change.oldStop) {
             final BigInteger protection = Exact.protection(order.stop, order.instrument, order.side);
             Rejected.when(Exact.exceeds63Bits(protection), RejectReason.NOTIONAL_OVERFLOW);
             order.price = protection.longValueExact();
@@ -230,7 +249,11 @@ final class ModelAmendments {
             order.visible = Math.min(order.visible, order.leaves);
             exchange.orderEvents.amended(order, change.before, true);
         } else {
-            exchange.orderEvents.amended(order, change.before, false);
+            if (order.stop == change.oldStop) {
+                exchange.orderEvents.amended(order, change.before, false);
+            } else {
+                exchange.orderEvents.amendedStopInBook(order, change.before);
+            }
             order.place = null;
             if (exchange.matching.mayReduce(order)) {
                 exchange.matching.execute(order);

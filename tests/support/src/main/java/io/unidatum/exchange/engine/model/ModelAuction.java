@@ -27,13 +27,18 @@ final class ModelAuction {
             exchange.orderEvents.uncrossed(instrument, found.price, found.volume, found.surplus);
             tradeAt(instrument, found.price, prices);
         } while (state.isCrossed(instrument));
-        for (final ModelOrder order : entrants) {
+        leave(instrument, state.encodingVersion < 11 ? entrants : state.resting(instrument));
+        exchange.collars.auctioned(instrument);
+        return prices;
+    }
+
+    /** Takes those of the given orders out of the book that cannot rest in continuous trading. */
+    void leave(final ModelInstrument instrument, final List<ModelOrder> orders) {
+        for (final ModelOrder order : orders) {
             if (state.orders.contains(order) && order.rests()) {
                 exchange.matching.leave(order, state.best(instrument, ModelState.opposite(order.side)) == null);
             }
         }
-        exchange.collars.auctioned(instrument);
-        return prices;
     }
 
     private Price find(final ModelInstrument instrument) {

@@ -24,7 +24,7 @@ final class ModelBatch {
     private ModelBatch() {}
 
     /** Splits a batch into its commands, and returns whether it is well formed. */
-    static boolean split(final ModelCommand command, final List<byte[]> inner) {
+    static boolean split(final ModelCommand command, final int encodingVersion, final List<byte[]> inner) {
         if (command.blockLength < BatchDecoder.BLOCK_LENGTH) {
             return false;
         }
@@ -35,12 +35,14 @@ final class ModelBatch {
                 return false;
             }
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command.buffer, at);
-            final int end = at + ModelCommand.BLOCK + header.blockLength();
-            if (end > command.bytes.length || !WITHIN.contains(header.templateId())) {
+            final boolean isQuote = header.templateId() == MassQuoteDecoder.TEMPLATE_ID && encodingVersion >= 11;
+            final int blockEnd = at + ModelCommand.BLOCK + header.blockLength();
+            final long end = isQuote ? endOfGroup(command, blockEnd) : blockEnd;
+            if (end > command.bytes.length || !isQuote && !WITHIN.contains(header.templateId())) {
                 return false;
             }
-            inner.add(Arrays.copyOfRange(command.bytes, at, end));
-            at = end;
+            inner.add(Arrays.copyOfRange(command.bytes, at, (int) end));
+            at = (int) end;
         }
         return count >= 1 && count <= MAX_COUNT && at == command.bytes.length;
     }
@@ -48,12 +50,17 @@ final class ModelBatch {
     /** Whether a mass quote's group ends where the message does. */
     static boolean hasWholeGroup(final ModelCommand command) {
         final int at = ModelCommand.BLOCK + command.blockLength;
-        final int header = GroupSizeEncodingDecoder.ENCODED_LENGTH;
-        if (at + header > command.bytes.length) {
-            return false;
+        return endOfGroup(command, at) == command.bytes.length
+                && new GroupSizeEncodingDecoder().wrap(command.buffer, at).blockLength()
+                        >= MassQuoteDecoder.QuotesDecoder.sbeBlockLength();
+    }
+
+    private static long endOfGroup(final ModelCommand command, final int at) {
+        final int entries = at + GroupSizeEncodingDecoder.ENCODED_LENGTH;
+        if (entries > command.bytes.length) {
+            return entries;
         }
         final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder().wrap(command.buffer, at);
-        return group.blockLength() >= MassQuoteDecoder.QuotesDecoder.sbeBlockLength()
-                && at + header + group.blockLength() * group.numInGroup() == command.bytes.length;
+        return entries + (long) group.blockLength() * group.numInGroup();
     }
 }

@@ -11,7 +11,6 @@ import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
-import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -205,6 +204,11 @@ public final class ModelExchange {
                 .orElse(null);
     }
 
+    /** Whether an account has a logical connection that has not ended. */
+    public boolean hasConnection(final long account, final long connectionId) {
+        return hasAccount(account) && state.accounts.get(account).connections.containsKey(connectionId);
+    }
+
     /** Starts a group of events that no command caused. */
     void beginByItself() {
         writer.begin(null);
@@ -262,9 +266,7 @@ public final class ModelExchange {
             final ModelAccount account = state.accounts.get(command.account);
             final ModelRequests.Room room =
                     requests.roomFor(command, account == null ? null : account.master, capacity.limits());
-            return room == null
-                            && !ModelRequests.isProtective(command)
-                            && command.templateId != OpenSenderDecoder.TEMPLATE_ID
+            return room == null && !ModelRequests.isProtective(command)
                     ? reject(command, RejectReason.OVERLOADED)
                     : carryOut(command, room);
         }
@@ -310,6 +312,7 @@ public final class ModelExchange {
         collars.begin(state);
         long lastOfItsOwn = 0;
         try {
+            rules.checkConnection(command);
             commands.carryOut(command);
             lastOfItsOwn = writer.last();
             outcome.freeze();
@@ -337,7 +340,8 @@ public final class ModelExchange {
 
     private byte[] batch(final ModelCommand command, final PrincipalKey principal) {
         final List<byte[]> inner = new ArrayList<>();
-        if (!ModelBatch.split(command, inner) || !inner.stream().allMatch(this::isWellFormed)) {
+        if (!ModelBatch.split(command, state.encodingVersion, inner)
+                || !inner.stream().allMatch(this::isWellFormed)) {
             return reject(command, RejectReason.MALFORMED);
         }
         if (state.encodingVersion < 2) {

@@ -116,6 +116,8 @@ final class ModelMarkets {
         ModelPrices prices = new ModelPrices();
         if (opens && instrument.status == InstrumentStatus.AUCTION) {
             prices = auction.uncross(instrument);
+        } else if (opens) {
+            auction.leave(instrument, state.resting(instrument));
         }
         instrument.status = status;
         instrument.until = until;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Models MassQuote, which atomically replaces an account's quotes in an instrument. */
 final class ModelMassQuotes {
@@ -32,17 +33,19 @@ final class ModelMassQuotes {
     void onMassQuote(final ModelCommand command) {
         final MassQuoteDecoder d = command.read(new MassQuoteDecoder());
         final ModelAccount account = rules.customer(command.account);
-        if (d.quotes().count() > 0) {
+        final boolean skips = state.encodingVersion >= 11 && d.flags().skipCrossing();
+        if (d.quotes().count() > 0 && !skips) {
             exchange.retention.checkNotSuspended();
         }
         d.sbeRewind();
         final ModelInstrument instrument = rules.instrument(d.instrumentId());
         final int flags = d.flags().getRaw();
         Rejected.when(
-                d.selfTradePrevention() == SelfTradePrevention.SBE_UNKNOWN || (flags & ~1) != 0,
+                state.prevention(d.selfTradePreventionRaw()) == SelfTradePrevention.SBE_UNKNOWN
+                        || (flags & ~(state.encodingVersion < 11 ? 1 : 0b110_0000_0001)) != 0,
                 RejectReason.UNKNOWN_ENUM_VALUE);
-        final boolean postOnly = d.flags().postOnly();
-        final SelfTradePrevention prevention = ModelNewOrders.prevention(d.selfTradePrevention());
+        final boolean postOnly = d.flags().postOnly() || skips;
+        final SelfTradePrevention prevention = ModelNewOrders.prevention(state.prevention(d.selfTradePreventionRaw()));
         final List<ModelOrder> quotes = new ArrayList<>();
         for (final MassQuoteDecoder.QuotesDecoder q : d.quotes()) {
             Rejected.when(q.side() == Side.NULL_VAL || q.side() == Side.SBE_UNKNOWN, RejectReason.UNKNOWN_ENUM_VALUE);
@@ -64,6 +67,9 @@ final class ModelMassQuotes {
         final List<ModelOrder> present = state.orders(
                         o -> o.account == account && o.instrument == instrument && o.massQuote)
                 .toList();
+        final List<ModelOrder> levels = List.copyOf(quotes);
+        quotes.removeIf(q -> skips && instrument.status != InstrumentStatus.AUCTION && wouldTake(q, present));
+        final long skipped = bits(levels, q -> !quotes.contains(q));
         final Map<ModelOrder, ModelOrder> kept = new LinkedHashMap<>();
         for (final ModelOrder quote : quotes) {
             present.stream()
@@ -71,22 +77,59 @@ final class ModelMassQuotes {
                     .findFirst()
                     .ifPresent(o -> kept.put(o, quote));
         }
-        if (!quotes.isEmpty()) {
-            checkAccess(account, instrument, quotes, present, postOnly);
-            quotes.forEach(quote -> rules.checkWorth(quote, quote.price));
-            checkRisk(account, quotes, present);
-            final Map<Integer, BigInteger> more = checkFunds(account, quotes, present, kept);
-            final boolean takes = instrument.isTrading() && quotes.stream().anyMatch(q -> wouldTake(q, present));
-            Rejected.when(postOnly && takes, RejectReason.POST_ONLY_WOULD_TAKE);
-            final long key = exchange.spending.keyOf(command);
-            present.stream()
-                    .filter(o -> o.key != key)
-                    .forEach(o -> more.merge(o.heldAsset(), o.hold(), BigInteger::add));
-            more.forEach((asset, need) -> exchange.spending.check(key, asset, need));
-            kept.keySet().forEach(o -> o.key = key);
-            account.countOrder(state.time);
+        RejectReason refusal = RejectReason.NONE;
+        try {
+            admit(command, quotes, present, kept);
+        } catch (final Rejected e) {
+            Rejected.when(!skips, e.reason);
+            refusal = e.reason;
+            quotes.clear();
+            kept.clear();
+        }
+        if (skips || d.flags().reportLevels()) {
+            exchange.outcome.orderId = state.nextOrderId;
+            exchange.outcome.filled = bits(levels, kept::containsValue);
+            exchange.outcome.leaves = skipped;
+            exchange.outcome.filledNotional = Exact.of(state.lastSequence);
+            exchange.outcome.fee = Exact.of(refusal.value());
         }
         replace(quotes, present, kept);
+    }
+
+    private static long bits(final List<ModelOrder> levels, final Predicate<ModelOrder> condition) {
+        return levels.stream()
+                .filter(condition)
+                .mapToLong(level -> 1L << levels.indexOf(level))
+                .sum();
+    }
+
+    /** Checks the new quotes. If they pass, the kept orders go to the command's key and connection. */
+    private void admit(
+            final ModelCommand command,
+            final List<ModelOrder> quotes,
+            final List<ModelOrder> present,
+            final Map<ModelOrder, ModelOrder> kept) {
+        if (quotes.isEmpty()) {
+            return;
+        }
+        final ModelAccount account = quotes.get(0).account;
+        final ModelInstrument instrument = quotes.get(0).instrument;
+        final boolean postOnly = quotes.get(0).postOnly;
+        exchange.retention.checkNotSuspended();
+        checkAccess(account, instrument, quotes, present, postOnly);
+        quotes.forEach(quote -> rules.checkWorth(quote, quote.price));
+        checkRisk(account, quotes, present);
+        final Map<Integer, BigInteger> more = checkFunds(account, quotes, present, kept);
+        final boolean takes = instrument.isTrading() && quotes.stream().anyMatch(q -> wouldTake(q, present));
+        Rejected.when(postOnly && takes, RejectReason.POST_ONLY_WOULD_TAKE);
+        final long key = exchange.spending.keyOf(command);
+        present.stream().filter(o -> o.key != key).forEach(o -> more.merge(o.heldAsset(), o.hold(), BigInteger::add));
+        more.forEach((asset, need) -> exchange.spending.check(key, asset, need));
+        kept.keySet().forEach(o -> o.key = key);
+        if (state.encodingVersion >= 11) {
+            kept.forEach((order, quote) -> order.connectionId = quote.connectionId);
+        }
+        account.countOrder(state.time);
     }
 
     private static void checkShape(final List<ModelOrder> quotes) {

@@ -63,7 +63,7 @@ final class ModelNewOrders {
                 d.side(),
                 d.orderType(),
                 d.timeInForce(),
-                d.selfTradePrevention(),
+                state.prevention(d.selfTradePreventionRaw()),
                 d.flags().getRaw());
         checkSupported(d);
         Rejected.when(
@@ -76,7 +76,7 @@ final class ModelNewOrders {
         order.side = d.side();
         order.type = d.orderType();
         order.timeInForce = d.timeInForce();
-        order.prevention = prevention(d.selfTradePrevention());
+        order.prevention = prevention(state.prevention(d.selfTradePreventionRaw()));
         order.postOnly = d.flags().postOnly();
         order.reduceOnly = d.flags().reduceOnly();
         order.clientOrderId = d.clientOrderId();
@@ -91,7 +91,7 @@ final class ModelNewOrders {
         order.trailingRate = rate(d);
 
         order.rejectIfTriggered = d.flags().rejectIfTriggered();
-        readExitOptions(order, d.flags(), d.selfTradePrevention());
+        readExitOptions(order, d.flags(), state.prevention(d.selfTradePreventionRaw()));
         return order;
     }
 
@@ -189,10 +189,10 @@ final class ModelNewOrders {
                 RejectReason.UNSUPPORTED);
     }
 
-    private static boolean isNew(final NewOrderDecoder d) {
+    private boolean isNew(final NewOrderDecoder d) {
         final boolean newKind = d.orderType() != OrderType.LIMIT && d.orderType() != OrderType.MARKET
                 || d.timeInForce() != TimeInForce.GTC && d.timeInForce() != TimeInForce.IOC
-                || prevention(d.selfTradePrevention()) != SelfTradePrevention.CANCEL_NEWEST;
+                || prevention(state.prevention(d.selfTradePreventionRaw())) != SelfTradePrevention.CANCEL_NEWEST;
         final long fields = d.stopPrice() | d.displayQuantity() | d.expireTime() | d.quoteAmount() | offset(d);
         return newKind || (fields | rate(d) | d.flags().getRaw()) != 0;
     }

@@ -28,7 +28,7 @@ final class ModelOco {
                 d.side(),
                 OrderType.LIMIT,
                 d.timeInForce(),
-                d.selfTradePrevention(),
+                exchange.state.prevention(d.selfTradePreventionRaw()),
                 d.flags().getRaw());
         Rejected.when(ModelOrder.endsByItself(d.timeInForce()), RejectReason.UNSUPPORTED);
         checkValues(command, d, instrument);
@@ -44,8 +44,8 @@ final class ModelOco {
         stop.stop = d.stopPrice();
         stop.rejectIfTriggered = d.flags().rejectIfTriggered();
         stop.clientOrderId = d.stopClientOrderId();
-        ModelNewOrders.readExitOptions(limit, d.flags(), d.selfTradePrevention());
-        ModelNewOrders.readExitOptions(stop, d.flags(), d.selfTradePrevention());
+        ModelNewOrders.readExitOptions(limit, d.flags(), exchange.state.prevention(d.selfTradePreventionRaw()));
+        ModelNewOrders.readExitOptions(stop, d.flags(), exchange.state.prevention(d.selfTradePreventionRaw()));
         check(limit, stop);
 
         account.countOrder(exchange.state.time);
@@ -80,7 +80,7 @@ final class ModelOco {
         final ModelOrder leg = newOrders.start(command, account, instrument);
         leg.side = d.side();
         leg.timeInForce = d.timeInForce();
-        leg.prevention = ModelNewOrders.prevention(d.selfTradePrevention());
+        leg.prevention = ModelNewOrders.prevention(exchange.state.prevention(d.selfTradePreventionRaw()));
         leg.reduceOnly = d.flags().reduceOnly();
         leg.quantity = d.quantity();
         leg.leaves = d.quantity();

@@ -7,7 +7,12 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
+import io.unidatum.exchange.sbe.order.NewOcoDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import java.math.BigInteger;
 import java.util.List;
 
@@ -242,5 +247,27 @@ final class ModelOrderRules {
         } catch (final Rejected e) {
             return false;
         }
+    }
+
+    /** Rejects a command that would place orders for a connection that is not open. */
+    void checkConnection(final ModelCommand command) {
+        final boolean places =
+                switch (command.templateId) {
+                    case NewOrderDecoder.TEMPLATE_ID,
+                            NewOcoDecoder.TEMPLATE_ID,
+                            NewOrderListDecoder.TEMPLATE_ID,
+                            ReplaceOrderDecoder.TEMPLATE_ID -> true;
+                    case MassQuoteDecoder.TEMPLATE_ID ->
+                        command.read(new MassQuoteDecoder()).quotes().count() > 0;
+                    default -> false;
+                };
+        final ModelAccount account = state.accounts.get(command.account);
+        Rejected.when(
+                state.encodingVersion >= 11
+                        && places
+                        && command.connectionId != 0
+                        && account != null
+                        && !account.connections.containsKey(command.connectionId),
+                RejectReason.UNKNOWN_CONNECTION);
     }
 }

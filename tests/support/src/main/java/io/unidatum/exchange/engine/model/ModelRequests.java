@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
+import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -29,6 +30,7 @@ final class ModelRequests {
             FirmMassCancelDecoder.TEMPLATE_ID,
             KillSwitchDecoder.TEMPLATE_ID,
             SetConnectionDecoder.TEMPLATE_ID,
+            OpenSenderDecoder.TEMPLATE_ID,
             SetDeadManTimerDecoder.TEMPLATE_ID,
             SetFirmDeadManTimerDecoder.TEMPLATE_ID);
 

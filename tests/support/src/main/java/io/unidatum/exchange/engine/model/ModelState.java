@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -83,6 +84,12 @@ final class ModelState {
                 .toList();
     }
 
+    /** Returns the bids and then the asks of a book, each in price-time priority. */
+    List<ModelOrder> resting(final ModelInstrument instrument) {
+        return Stream.concat(book(instrument, Side.BUY).stream(), book(instrument, Side.SELL).stream())
+                .toList();
+    }
+
     /** The order that trades next; null if the side is empty. */
     ModelOrder best(final ModelInstrument instrument, final Side side) {
         return book(instrument, side).stream().findFirst().orElse(null);
@@ -117,6 +124,11 @@ final class ModelState {
                 .filter(o -> id != 0 ? o.id == id : !clientOrderId.isEmpty() && o.clientOrderId.equals(clientOrderId))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Decodes the self-trade prevention mode of a command. */
+    SelfTradePrevention prevention(final short code) {
+        return code == 0 && encodingVersion >= 11 ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get(code);
     }
 
     static Side opposite(final Side side) {

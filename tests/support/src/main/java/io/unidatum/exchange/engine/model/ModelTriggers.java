@@ -100,6 +100,9 @@ final class ModelTriggers {
     }
 
     private Optional<ModelOrder> next(final ModelInstrument instrument) {
+        if (instrument.status == InstrumentStatus.AUCTION && state.encodingVersion >= 11) {
+            return entrants(instrument).stream().filter(this::mayEnter).findFirst();
+        }
         if (!instrument.isTrading() || state.encodingVersion >= 9 && instrument.status != InstrumentStatus.OPEN) {
             return Optional.empty();
         }
@@ -112,18 +115,27 @@ final class ModelTriggers {
     /** Puts triggered orders into the book of an auction that is about to end, and returns all that were considered. */
     List<ModelOrder> enterAuction(final ModelInstrument instrument) {
         exchange.lists.catchUp();
-        final List<ModelOrder> entrants = new ArrayList<>(state.standby(instrument));
-        entrants.sort(STANDBY_PRIORITY);
-        entrants.addAll(state.triggered(instrument));
+        final List<ModelOrder> entrants = entrants(instrument);
         for (final ModelOrder order : entrants) {
-            final boolean mayVisit = order.isWaitingType()
-                    && order.timeInForce != TimeInForce.FOK
-                    && exchange.rules.hasRoomInBook(order, Exact.of(order.leaves));
-            if (state.orders.contains(order) && (order.comesToRest() || mayVisit)) {
+            if (state.orders.contains(order) && mayEnter(order)) {
                 trigger(order);
             }
         }
         return entrants;
+    }
+
+    private List<ModelOrder> entrants(final ModelInstrument instrument) {
+        final List<ModelOrder> entrants = new ArrayList<>(state.standby(instrument));
+        entrants.sort(STANDBY_PRIORITY);
+        entrants.addAll(state.triggered(instrument));
+        return entrants;
+    }
+
+    private boolean mayEnter(final ModelOrder order) {
+        return order.comesToRest()
+                || order.isWaitingType()
+                        && order.timeInForce != TimeInForce.FOK
+                        && exchange.rules.hasRoomInBook(order, Exact.of(order.leaves));
     }
 
     private void trigger(final ModelOrder order) {

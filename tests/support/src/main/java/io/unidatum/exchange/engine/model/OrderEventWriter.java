@@ -196,6 +196,14 @@ final class OrderEventWriter {
         }
     }
 
+    void amendedStopInBook(final ModelOrder o, final Before before) {
+        writer.addVersion1(amendment(o, before, false)
+                .instrumentSequence(++o.instrument.sequence)
+                .oldDisplayed(OrderAmendedEncoder.oldDisplayedNullValue())
+                .newDisplayed(OrderAmendedEncoder.newDisplayedNullValue())
+                .newStopPrice(o.stop));
+    }
+
     void amendedWaiting(final ModelOrder o, final Before before, final boolean kept) {
         final OrderAmendedEncoder e = amendment(o, before, kept);
         e.oldDisplayed(OrderAmendedEncoder.oldDisplayedNullValue())
