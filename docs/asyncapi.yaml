@@ -25,6 +25,7 @@ channels:
       Cancel: {$ref: "#/components/messages/Cancel"}
       CancelAll: {$ref: "#/components/messages/CancelAll"}
       SetMakerProtection: {$ref: "#/components/messages/SetMakerProtection"}
+      Quote: {$ref: "#/components/messages/Quote"}
       Batch: {$ref: "#/components/messages/Batch"}
       Welcome: {$ref: "#/components/messages/Welcome"}
       Heartbeat: {$ref: "#/components/messages/Heartbeat"}
@@ -58,6 +59,7 @@ operations:
       - {$ref: "#/channels/socket/messages/Cancel"}
       - {$ref: "#/channels/socket/messages/CancelAll"}
       - {$ref: "#/channels/socket/messages/SetMakerProtection"}
+      - {$ref: "#/channels/socket/messages/Quote"}
       - {$ref: "#/channels/socket/messages/Batch"}
   sendUpdates:
     action: send
@@ -227,6 +229,25 @@ components:
             quantity: {$ref: "./openapi.yaml#/components/schemas/Amount"}
             window_ms: {$ref: "./openapi.yaml#/components/schemas/NewMakerProtection/properties/window_ms"}
             freeze_ms: {$ref: "./openapi.yaml#/components/schemas/NewMakerProtection/properties/freeze_ms"}
+    Quote:
+      summary: Replace all your quotes in a symbol
+      payload:
+        schemaFormat: *openapi
+        schema:
+          type: object
+          required: [type, symbol, bids, asks]
+          properties:
+            type: {type: string, enum: [quote]}
+            id: *id
+            account: {type: string, description: "Development mode only: a test account"}
+            idempotency_key: {type: string, maxLength: 64}
+            symbol: {type: string}
+            bids: {$ref: "./openapi.yaml#/components/schemas/Levels"}
+            asks: {$ref: "./openapi.yaml#/components/schemas/Levels"}
+            post_only: {type: boolean}
+            self_trade_prevention: {$ref: "./openapi.yaml#/components/schemas/SelfTradePrevention"}
+            report_levels: {type: boolean, description: "Report the result and order id of each level"}
+            skip_crossing: {type: boolean, description: "Skip levels that would trade, and withdraw the old quotes even if the new ones are refused"}
     Batch:
       summary: Place, amend and cancel up to 64 orders
       payload:
@@ -485,6 +506,7 @@ components:
                 - {$ref: "./openapi.yaml#/components/schemas/CancelledMany"}
                 - {$ref: "./openapi.yaml#/components/schemas/BatchResults"}
                 - {$ref: "./openapi.yaml#/components/schemas/MakerProtection"}
+                - {$ref: "./openapi.yaml#/components/schemas/Quotes"}
     Error:
       summary: Programs should go by the code
       payload:

@@ -308,6 +308,8 @@ paths:
                 asks: {allOf: [{$ref: "#/components/schemas/Levels"}], description: "Your sell orders as [price in the quote asset, quantity in the base asset]; an empty list quotes none"}
                 post_only: {type: boolean, description: "The quotes must not trade at once"}
                 self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
+                report_levels: {type: boolean, description: "Report the result and order id of each level"}
+                skip_crossing: {type: boolean, description: "Skip levels that would trade, and withdraw the old quotes even if the new ones are refused. Implies post_only and report_levels"}
       responses: {"200": {$ref: "#/components/responses/Quotes"}, default: {$ref: "#/components/responses/Error"}}
     delete:
       summary: Cancel all your quotes in a symbol
@@ -1798,6 +1800,23 @@ components:
         asks: {type: array, items: {$ref: "#/components/schemas/Order"}}
         orders_pending: {type: boolean, description: True if the orders are not listed yet; absent otherwise}
         sequence: {type: integer, format: int64}
+        bid_results: {type: array, items: {$ref: "#/components/schemas/QuoteResult"}, description: "With report_levels or skip_crossing: one for each bid, in the request's order"}
+        ask_results: {type: array, items: {$ref: "#/components/schemas/QuoteResult"}, description: "With report_levels or skip_crossing: one for each ask, in the request's order"}
+        refusal: {$ref: "#/components/schemas/QuoteRefusal"}
+    QuoteResult:
+      type: object
+      required: [price, result, order_id]
+      properties:
+        price: {type: string}
+        result: {type: string, enum: [placed, kept, skipped, refused]}
+        order_id: {type: string, nullable: true, description: "Null if the level has no order, or if a kept order has closed and the gateway no longer has it"}
+    QuoteRefusal:
+      type: object
+      description: Why levels were refused; absent if none was
+      required: [code, message]
+      properties:
+        code: {type: string}
+        message: {type: string}
     DeadManTimer:
       type: object
       required: [account, timeout_ms, deadline, sequence]

@@ -61,6 +61,7 @@ async function converse(): Promise<{ receive: Message[]; send: Message[] }> {
   await ask("batch", { orders: [bid, { op: "cancel", client_order_id: "never" }] });
   await ask("set_maker_protection", { symbol, quantity: "1000", window_ms: 100 });
   await ask("set_maker_protection", { symbol, quantity: "0" });
+  await ask("quote", { symbol, bids: [[bid.price, bid.quantity]], asks: [], skip_crossing: true });
   await ask("cancel_all", { symbol });
   await ask("cancel", { client_order_id: "never" });
   await other.cancelAllAfter({ timeout_ms: 60_000 });

@@ -101,6 +101,42 @@ class AccountSafetyOverRestTest {
     }
 
     @Test
+    void shouldReportEachLevelAndSkipThoseThatCross() {
+        final String path = "/api/v1/quotes/DEC11-BTC11";
+        final JsonNode old =
+                trader.put(path, "{\"bids\":[[0.004,1]],\"asks\":[[0.05,1]]}").json();
+        final String lot =
+                "{\"symbol\":\"DEC11/BTC11\",\"side\":\"sell\",\"type\":\"limit\",\"quantity\":1,\"price\":0.055}";
+        assertThat(other.post("/api/v1/orders", lot).status()).isEqualTo(201);
+        final String quote = "{\"bids\":[[0.056,1],[0.004,2]],\"asks\":[[0.06,1]],\"skip_crossing\":true}";
+        final RestClient once = trader.with("Idempotency-Key", "skip");
+
+        final JsonNode moved = once.put(path, quote).json();
+
+        assertThat(moved.findValuesAsText("result")).containsExactly("skipped", "kept", "placed");
+        assertThat(moved.at("/bid_results/0/order_id").isNull()).isTrue();
+        assertThat(moved.at("/bid_results/1/order_id")).isEqualTo(old.at("/bids/0/order_id"));
+        assertThat(moved.at("/ask_results/0/order_id")).isEqualTo(moved.at("/asks/0/order_id"));
+        assertThat(levels(moved.get("asks"))).isEqualTo("1@0.06 ");
+
+        try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
+            socket.send("{\"type\":\"quote\",\"account\":\"11012\",\"symbol\":\"DEC11/BTC11\",\"skip_crossing\":true,"
+                    + "\"bids\":[[0.054,1000000],[0.053,1000000]],\"asks\":[]}");
+            final JsonNode refused = socket.next("response").get("result");
+            assertThat(refused.findValuesAsText("result")).containsExactly("refused", "refused");
+            assertThat(refused.at("/refusal/code").asText()).isEqualTo("INSUFFICIENT_BALANCE");
+            assertThat(refused.get("bids")).isEmpty();
+        }
+
+        // The retry names the kept order, although that has closed and a newer quote has its price.
+        assertThat(trader.put(path, "{\"bids\":[[0.004,1]],\"asks\":[]}").status())
+                .isEqualTo(200);
+        final JsonNode again = once.put(path, quote).json();
+        assertThat(again.get("bid_results")).isEqualTo(moved.get("bid_results"));
+        assertThat(again.get("ask_results")).isEqualTo(moved.get("ask_results"));
+    }
+
+    @Test
     void shouldReplaceQuotesInOneMessage() {
         final Response first = trader.put(
                 "/api/v1/quotes/DEC11-BTC11",

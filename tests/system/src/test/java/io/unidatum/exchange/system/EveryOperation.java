@@ -85,6 +85,7 @@ final class EveryOperation {
         ask("DELETE", orders, "?symbol=DEC-USD", null);
         final String quotes = "/api/v1/quotes/{symbol}";
         ask("PUT", quotes, "", "{'bids':[[20,1]],'asks':[['800','1']],'post_only':true}", "DEC-USD");
+        ask("PUT", quotes, "", "{'bids':[[20,1]],'asks':[['800','1']],'skip_crossing':true}", "DEC-USD");
         ask("GET", quotes, "", null, "DEC-USD");
         ask("DELETE", quotes, "", null, "DEC-USD");
     }

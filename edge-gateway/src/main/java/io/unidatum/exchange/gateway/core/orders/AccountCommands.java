@@ -1,11 +1,13 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -38,8 +40,13 @@ public final class AccountCommands {
         this.readModel = readModel;
     }
 
-    /** An account's quotes in an instrument. Empty and incomplete if the read model did not catch up in time. */
-    public record Quotes(List<OrderRecord> orders, boolean complete, Receipt receipt) {}
+    /**
+     * The response to a mass quote.
+     *
+     * @param orders the open quotes; empty and incomplete if the read model did not catch up in time.
+     * @param results null unless the request asked for them.
+     */
+    public record Quotes(List<OrderRecord> orders, boolean complete, LevelResults results, Receipt receipt) {}
 
     /** Cancels open orders. Instrument id 0 matches all instruments, and side NULL_VAL matches both sides. */
     public CompletableFuture<Receipt> massCancel(
@@ -60,10 +67,44 @@ public final class AccountCommands {
         final Command.Header header = quote.levels().isEmpty()
                 ? sender.header(origin, Access.CANCEL, 0)
                 : sender.header(origin, Access.TRADE, 1);
-        return send(Command.massQuote(header, quote)).thenCompose(receipt -> readModel
-                .quotes(origin.account(), quote.instrument().instrumentId(), receipt.sequence(), OrderEntry.VIEW_WAIT)
-                .handle((orders, failure) ->
-                        new Quotes(failure == null ? orders : List.of(), failure == null, receipt)));
+        return execute(Command.massQuote(header, quote), reason -> quoteReject(reason, quote))
+                .thenCompose(outcome ->
+                        levelResults(quote, outcome).thenCompose(results -> withOpenQuotes(quote, outcome, results)));
+    }
+
+    private static ApiError quoteReject(final RejectReason reason, final QuoteRequest quote) {
+        return reason == RejectReason.UNKNOWN_ENUM_VALUE && quote.hasResults()
+                ? new ApiError(
+                        422,
+                        "UNSUPPORTED",
+                        "report_levels and skip_crossing need encoding version 11: ask the operator")
+                : RejectTable.of(reason);
+    }
+
+    private CompletableFuture<LevelResults> levelResults(final QuoteRequest quote, final CommandResult outcome) {
+        if (!quote.hasResults()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        final QuoteSummary summary = QuoteSummary.of(
+                outcome.orderId(),
+                outcome.filledQuantity(),
+                outcome.leavesQuantity(),
+                outcome.filledNotional(),
+                outcome.fee());
+        return LevelResults.of(
+                readModel, outcome.account(), quote.instrument().instrumentId(), quote.levels(), summary);
+    }
+
+    private CompletableFuture<Quotes> withOpenQuotes(
+            final QuoteRequest quote, final CommandResult outcome, final LevelResults results) {
+        return readModel
+                .quotes(
+                        outcome.account(),
+                        quote.instrument().instrumentId(),
+                        outcome.lastSequence(),
+                        OrderEntry.VIEW_WAIT)
+                .handle((orders, failure) -> new Quotes(
+                        failure == null ? orders : List.of(), failure == null, results, Receipt.of(outcome)));
     }
 
     /** Blocks the account and cancels all its orders. The reason is up to 64 characters of printable ASCII. */
@@ -147,12 +188,17 @@ public final class AccountCommands {
     }
 
     private CompletableFuture<Receipt> send(final Command command, final Function<RejectReason, ApiError> rejects) {
+        return execute(command, rejects).thenApply(Receipt::of);
+    }
+
+    private CompletableFuture<CommandResult> execute(
+            final Command command, final Function<RejectReason, ApiError> rejects) {
         return sender.send(command, null).thenApply(result -> {
             if (!result.accepted()) {
                 throw rejects.apply(result.rejectReason()).exception();
             }
             readModel.expect(result.account(), result.lastSequence());
-            return Receipt.of(result);
+            return result;
         });
     }
 }

@@ -50,7 +50,8 @@ public final class BodyFields {
 
     public static final KnownNames BATCH = KnownNames.of("orders");
 
-    public static final KnownNames QUOTE = KnownNames.of("bids", "asks", "post_only", "self_trade_prevention");
+    public static final KnownNames QUOTE =
+            KnownNames.of("bids", "asks", "post_only", "self_trade_prevention", "report_levels", "skip_crossing");
 
     public static final KnownNames TIMER = KnownNames.of("timeout_ms");
 

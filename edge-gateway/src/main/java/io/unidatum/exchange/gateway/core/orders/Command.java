@@ -170,7 +170,10 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         final CommandEncoder command = header.encoder(GROUP_CAPACITY);
         final MassQuoteEncoder encoder = command.massQuote();
         encoder.instrumentId(quote.instrument().instrumentId()).selfTradePrevention(quote.prevention());
-        encoder.flags().postOnly(quote.postOnly());
+        encoder.flags()
+                .postOnly(quote.postOnly())
+                .reportLevels(quote.reportLevels())
+                .skipCrossing(quote.skipCrossing());
         final MassQuoteEncoder.QuotesEncoder levels =
                 encoder.quotesCount(quote.levels().size());
         for (final QuoteRequest.Level level : quote.levels()) {

@@ -166,6 +166,22 @@ public final class OrderService {
                         result.replayed()));
     }
 
+    /** Replaces the quotes in the market that the field symbol names. */
+    public CompletableFuture<Response> quote(final CommandOrigin origin, final ObjectNode json) {
+        admission.permit(origin.caller(), Access.CANCEL);
+        final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
+        return quote(origin, QuoteParser.parse(instrument, json.retain(BodyFields.QUOTE.all())));
+    }
+
+    /** Replaces the quotes in one market. */
+    public CompletableFuture<Response> quote(final CommandOrigin origin, final QuoteRequest quote) {
+        return commands.massQuote(origin, quote)
+                .thenApply(quotes -> new Response(
+                        200,
+                        QuoteJson.response(origin.account(), quote, quotes),
+                        quotes.receipt().replayed()));
+    }
+
     /** Sets market-maker protection in one market. */
     public CompletableFuture<Response> protect(final CommandOrigin origin, final ObjectNode json) {
         admission.permit(origin.caller(), Access.TRADE);

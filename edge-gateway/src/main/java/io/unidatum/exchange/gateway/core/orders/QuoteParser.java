@@ -36,7 +36,12 @@ public final class QuoteParser {
             }
         }
         return new QuoteRequest(
-                instrument, Fields.flag(json, "post_only"), OrderEnums.prevention(json), List.copyOf(levels));
+                instrument,
+                Fields.flag(json, "post_only"),
+                Fields.flag(json, "report_levels"),
+                Fields.flag(json, "skip_crossing"),
+                OrderEnums.prevention(json),
+                List.copyOf(levels));
     }
 
     private static List<QuoteRequest.Level> levels(final ObjectNode json, final String field, final Side side) {

@@ -12,14 +12,12 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.AccountRequests;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
-import io.unidatum.exchange.sbe.common.SelfTradePrevention;
-import io.unidatum.exchange.sbe.common.Side;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** REST endpoints for limits, mass quotes, the dead-man timer and the kill switch. Thread safe. */
@@ -75,24 +73,13 @@ record RiskEndpoints(Core core) {
 
     CompletableFuture<Reply> withdrawQuotes(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.CANCEL);
-        return quote(
-                origin,
-                new QuoteRequest(
-                        request.marketInPath(core.instruments()), false, SelfTradePrevention.NULL_VAL, List.of()));
+        return quote(origin, QuoteRequest.withdrawal(request.marketInPath(core.instruments())));
     }
 
     private CompletableFuture<Reply> quote(final CommandOrigin origin, final QuoteRequest quote) {
-        return core.commands().massQuote(origin, quote).thenApply(quotes -> {
-            final ObjectNode json = quotes(
-                    origin.caller(),
-                    quote.instrument(),
-                    quotes.orders(),
-                    quotes.receipt().sequence());
-            if (!quotes.complete()) {
-                json.put("orders_pending", true);
-            }
-            return reply(quotes.receipt(), json);
-        });
+        return core.orders()
+                .quote(origin, quote)
+                .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
     }
 
     CompletableFuture<Reply> quotes(final ApiRequest request) {
@@ -100,8 +87,8 @@ record RiskEndpoints(Core core) {
         final Instrument instrument = request.marketInPath(core.instruments());
         return core.readModel()
                 .quotes(caller.account(), instrument.instrumentId(), request.minSequence(), core.readWait())
-                .thenApply(open -> Reply.ok(quotes(
-                        caller,
+                .thenApply(open -> Reply.ok(QuoteJson.of(
+                        caller.account(),
                         instrument,
                         open,
                         open.stream().mapToLong(OrderRecord::sequence).max().orElse(0))));
@@ -134,15 +121,6 @@ record RiskEndpoints(Core core) {
                     }
                     return reply(receipt, json.put("sequence", receipt.sequence()));
                 }));
-    }
-
-    private static ObjectNode quotes(
-            final Caller caller, final Instrument instrument, final List<OrderRecord> open, final long sequence) {
-        final ObjectNode json = Json.ofAccount(caller.account()).put("symbol", instrument.symbol());
-        final ArrayNode bids = json.putArray("bids");
-        final ArrayNode asks = json.putArray("asks");
-        open.forEach(order -> (order.side() == Side.BUY ? bids : asks).add(order.toJson()));
-        return json.put("sequence", sequence);
     }
 
     private static Reply reply(final Receipt receipt, final ObjectNode json) {

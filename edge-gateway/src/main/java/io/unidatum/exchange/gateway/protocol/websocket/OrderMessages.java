@@ -45,7 +45,8 @@ final class OrderMessages {
         AMEND("order_id", "client_order_id", "price", "quantity", "stop_price"),
         CANCEL("order_id", "client_order_id", "symbol"),
         CANCEL_ALL("symbol", "side", "firm"),
-        SET_MAKER_PROTECTION(BodyFields.PROTECTION.all().toArray(String[]::new));
+        SET_MAKER_PROTECTION(BodyFields.PROTECTION.all().toArray(String[]::new)),
+        QUOTE(BodyFields.QUOTE.and("symbol").all().toArray(String[]::new));
 
         private final KnownNames fields;
 
@@ -67,7 +68,10 @@ final class OrderMessages {
         }
 
         boolean reducesRisk(final ObjectNode json) {
-            return this == CANCEL || this == CANCEL_ALL || this == BATCH && RiskReducingJson.isBatchOfCancels(json);
+            return this == CANCEL
+                    || this == CANCEL_ALL
+                    || this == BATCH && RiskReducingJson.isBatchOfCancels(json)
+                    || this == QUOTE && RiskReducingJson.isEmptyQuote(json);
         }
 
         private String text() {
@@ -121,6 +125,7 @@ final class OrderMessages {
                         ClientMessage.scalar(json, "symbol"),
                         ClientMessage.scalar(json, "side"),
                         Fields.flag(json, "firm"));
+            case QUOTE -> orders.quote(origin, json);
             case SET_MAKER_PROTECTION -> orders.protect(origin, json.retain(BodyFields.PROTECTION.all()));
         };
     }
