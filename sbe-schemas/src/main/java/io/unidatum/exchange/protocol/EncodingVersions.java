@@ -32,7 +32,11 @@ public final class EncodingVersions {
     /** Adds capacity limits that an operator sets, and bounds the deposit ids that the cluster keeps. */
     public static final int CAPACITY = 10;
 
-    /** Adds numbered commands, which travel in groups, and packs the events of a group into one journal frame. */
+    /**
+     * Adds numbered commands, which travel in groups, and packs the events of a group into one journal frame. Also adds
+     * lasting public order ids, results for the levels of mass quotes, orders that follow their latest connection, and
+     * triggered orders in the book of a running auction.
+     */
     public static final int GROUPS = 11;
 
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
