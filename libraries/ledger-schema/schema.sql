@@ -598,6 +598,28 @@ COMMENT ON COLUMN fee_tiers.maker_rate IS 'Parts per million of the notional; ne
 COMMENT ON COLUMN fee_tiers.taker_rate IS 'Parts per million of the notional';
 COMMENT ON COLUMN fee_tiers.min_volume IS 'Units of volume_asset, 10^-8: the 30-day volume that earns the tier; 0: none does';
 
+CREATE TABLE fix.alias (
+  account_id bigint NOT NULL,
+  kind text NOT NULL,
+  name text NOT NULL,
+  given_ns bigint NOT NULL,
+  order_id bigint NOT NULL,
+  client_order_id text NOT NULL,
+  PRIMARY KEY (account_id, kind, name, given_ns)
+);
+CREATE INDEX alias_given ON fix.alias USING brin (given_ns);
+COMMENT ON TABLE fix.alias IS 'The client ids of amendments, cancels and lists, and the orders that they name';
+COMMENT ON COLUMN fix.alias.given_ns IS 'Cluster time of the request';
+COMMENT ON COLUMN fix.alias.order_id IS '0: only client_order_id is known, or, if that is empty, the alias was withdrawn';
+
+CREATE TABLE fix.expiry (
+  session_id bigint NOT NULL,
+  epoch integer NOT NULL,
+  sequence integer NOT NULL,
+  PRIMARY KEY (session_id)
+);
+COMMENT ON TABLE fix.expiry IS 'The last message of each session that was deleted, and can no longer be resent';
+
 CREATE TABLE fix.message (
   session_id bigint NOT NULL,
   epoch integer NOT NULL,

@@ -4,10 +4,12 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.unidatum.exchange.gateway.core.history.CandleStreams;
 import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
+import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.FeedSubscriber;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
@@ -38,6 +40,7 @@ import io.unidatum.exchange.gateway.protocol.websocket.Subscriptions;
 import io.unidatum.exchange.gateway.protocol.websocket.WebSocketVerticle;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -46,6 +49,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import javax.sql.DataSource;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
 import org.slf4j.Logger;
@@ -164,7 +168,8 @@ public final class EdgeGateway implements AutoCloseable {
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
         startBinary(vertx, core, views, trading, metrics);
-        fix.open(vertx, parts, views, trading, core, webSocket::loop, channels);
+        final ClientIdAliases aliases = parts.keep(new ClientIdAliases(core, aliasDatabase()));
+        fix.open(vertx, parts, views, trading, core, aliases, webSocket::loop, channels);
         startFeeds(driver, views, hub);
 
         final RestLoad load =
@@ -179,7 +184,7 @@ public final class EdgeGateway implements AutoCloseable {
         rest = api.open(
                 trading,
                 views.readModel(),
-                api.endpoints(core, ledger, networks, views.apiKeys(), startSpotApi(core, views)),
+                api.endpoints(core, ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
                 load,
                 tracing,
                 webSocket);
@@ -281,9 +286,19 @@ public final class EdgeGateway implements AutoCloseable {
         parts.deploySessionPort(vertx, binary, "the binary protocol", ctx.binary.port, "BINARY_PORT");
     }
 
+    private DataSource aliasDatabase() {
+        return ctx.neighbours.postgresUrl.isEmpty()
+                ? null
+                : GatewayPostgres.connectTo(
+                        PostgresServers.primaryOnly(ctx.neighbours.postgresUrl),
+                        ctx.neighbours.postgresUser,
+                        ctx.neighbours.postgresPassword,
+                        "edge-gateway-aliases");
+    }
+
     /** Serves the spot API on the same ports. */
-    private MountedApi startSpotApi(final Core core, final Views views) {
-        final Operations operations = new Operations(core);
+    private MountedApi startSpotApi(final Core core, final ClientIdAliases aliases, final Views views) {
+        final Operations operations = new Operations(core, aliases);
         webSocket.serve(new SpotApiSockets(
                 new StreamClients(new Streams(core)), new ApiClients(core, operations, views.feed())));
         return new SpotApiEndpoint(core, operations);

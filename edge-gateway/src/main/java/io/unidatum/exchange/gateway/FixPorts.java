@@ -3,11 +3,13 @@ package io.unidatum.exchange.gateway;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.Executions;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
 import io.unidatum.exchange.gateway.protocol.fix.copy.DropCopy;
 import io.unidatum.exchange.gateway.protocol.fix.market.MarketDataService;
 import io.unidatum.exchange.gateway.protocol.fix.order.FixOrders;
 import io.unidatum.exchange.gateway.protocol.fix.order.OrderParts;
+import io.unidatum.exchange.gateway.protocol.fix.session.ClusterContact;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixVerticle;
@@ -45,6 +47,7 @@ final class FixPorts {
             final Views views,
             final Trading trading,
             final Core core,
+            final ClientIdAliases aliases,
             final Supplier<Context> marketLoop,
             final ClientChannels channels) {
         if (!isServed(ctx)) {
@@ -58,9 +61,14 @@ final class FixPorts {
                         "edge-gateway-fix"),
                 ctx.nanoClock,
                 () -> views.readModel().journalEnd().thenApply(AccountChange::positionAfter)));
-        final FixVerticle.Parts shared =
-                new FixVerticle.Parts(sessions, trading.keys(), trading.testAccounts(), channels);
-        services(views, trading, core, marketLoop).forEach((purpose, service) -> {
+        final FixVerticle.Parts shared = new FixVerticle.Parts(
+                sessions,
+                trading.keys(),
+                trading.testAccounts(),
+                channels,
+                new ClusterContact(
+                        trading.sender()::silenceNs, () -> views.readModel().lateness() != null));
+        services(views, trading, core, aliases, marketLoop).forEach((purpose, service) -> {
             final FixVerticle port = new FixVerticle(ctx.bindHost, ctx.fix, purpose, service, shared);
             try {
                 parts.deploySessionPort(vertx, port, "FIX", ctx.fix.port + purpose.ordinal(), "FIX_PORT");
@@ -89,13 +97,18 @@ final class FixPorts {
     }
 
     private Map<FixPurpose, FixService> services(
-            final Views views, final Trading trading, final Core core, final Supplier<Context> marketLoop) {
+            final Views views,
+            final Trading trading,
+            final Core core,
+            final ClientIdAliases aliases,
+            final Supplier<Context> marketLoop) {
         final Executions executions =
                 Executions.of(views.feed(), views.history(), views.instruments(), views.readModel()::execute);
         final Map<FixPurpose, FixService> services = new EnumMap<>(FixPurpose.class);
         services.put(
                 FixPurpose.ORDERS,
-                new FixOrders(new OrderParts(core, executions, trading.connections(), marketLoop, ctx.nanoClock)));
+                new FixOrders(
+                        new OrderParts(core, aliases, executions, trading.connections(), marketLoop, ctx.nanoClock)));
         services.put(
                 FixPurpose.MARKET_DATA,
                 new MarketDataService(

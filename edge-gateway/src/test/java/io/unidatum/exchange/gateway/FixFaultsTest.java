@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ class FixFaultsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(52);
 
+    private static final int MAX_STEPS = 45;
     private static final SteppingClock CLOCK = new SteppingClock();
     private static final String IS_BLOCKING =
             "SELECT EXISTS (SELECT FROM pg_locks WHERE relation = 'fix.session'::regclass AND NOT granted)";
@@ -129,6 +131,55 @@ class FixFaultsTest {
             }
 
             await().untilAsserted(() -> assertThat(openOrders(52004)).isEmpty());
+        }
+    }
+
+    @Test
+    void shouldNotHoldACancelForAsLongAsTheOrderBeforeItMayWait() throws SQLException {
+        try (Connection blocker = DriverManager.getConnection(SANDBOX.books().postgresUrl());
+                RawFixClient client = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "URGENT")) {
+            assertThat(client.logOn(52001)).contains("|35=A|");
+            client.send("35=D|", "11=u1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            assertThat(client.read("8")).contains("|11=u1|", "|150=0|");
+            await().until(() -> openOrders(52001).contains("u1"));
+            blocker.setAutoCommit(false);
+            Sql.execute(blocker, "LOCK fix.session");
+            CLOCK.advance(Duration.ofSeconds(1));
+            client.send("35=G|", "11=u2|41=u1|55=DEC52USD|54=1|40=2|38=2|44=21|");
+            client.send("35=F|", "11=u3|41=u2|");
+
+            // The clock stays short of the time after which a replace without a cancel behind it is refused.
+            final AtomicInteger steps = new AtomicInteger();
+            await().until(() -> {
+                if (Sql.is(blocker, IS_BLOCKING) && steps.incrementAndGet() <= MAX_STEPS) {
+                    CLOCK.advance(Duration.ofMillis(100));
+                }
+                return openOrders(52001).isEmpty();
+            });
+            blocker.rollback();
+            assertThat(client.read("8")).contains("|11=u3|", "|150=4|", "|44=20|");
+        }
+    }
+
+    @Test
+    void shouldExecuteAMassCancelBehindMessagesThatExceedTheRateLimit() {
+        try (RawFixClient client = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "FLOOD")) {
+            assertThat(client.logOn(52001)).contains("|35=A|");
+            client.send("35=D|", "11=f1|55=DEC52USD|54=1|40=2|38=1|44=20|");
+            assertThat(client.read("8")).contains("|11=f1|", "|150=0|");
+            // The clock is frozen, so these use up the limit however long they take.
+            for (int i = 1; i < 10_000; i++) {
+                client.send("35=0|", "");
+            }
+            client.send("35=F|", "11=f2|41=none|");
+            assertThat(client.read()).contains("|35=9|");
+
+            client.sendText(client.frame("35=D|", "11=f3|55=DEC52USD|54=1|40=2|38=1|44=20|")
+                    + client.frame("35=q|", "11=f4|530=7|"));
+
+            assertThat(client.read()).contains("|35=5|", "messages a second");
+            assertThat(client.read()).contains("|35=j|", "|379=f3|");
+            await().untilAsserted(() -> assertThat(openOrders(52001)).isEmpty());
         }
     }
 

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,6 +178,41 @@ class FixSessionTest {
         }
     }
 
+    @Test
+    void shouldNotLetAResentOrderOutliveTheMassCancelThatIsResentBehindIt() {
+        try (RawFixClient client = client()) {
+            client.logOn(55013);
+            client.send("35=q|", "11=out|530=7|");
+            assertThat(client.read("r")).contains("|533=0|");
+
+            final String resent = "43=Y|122=" + RawFixClient.time(-1) + "|";
+            client.send("35=D|", resent + "11=refused|55=DEC55USD|54=1|40=2|38=1|44=10|");
+            client.send("35=q|", resent + "11=out|530=7|");
+
+            assertThat(client.read("r")).contains("|533=1|");
+        }
+    }
+
+    @Test
+    void shouldNeitherPlaceNorDenyAResentOrderThatWasInDoubt() throws SQLException {
+        final String name = name();
+        try (RawFixClient client = new RawFixClient(port(), name);
+                Connection database =
+                        DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            client.logOn(55013);
+            Sql.execute(database, """
+                    INSERT INTO fix.note SELECT session_id, 'doubt d', (extract(epoch FROM now()) * 1e9)::bigint
+                    FROM fix.session WHERE comp_id = ?""", name);
+        }
+        try (RawFixClient client = new RawFixClient(port(), name)) {
+            client.logOn(55013);
+            client.send("35=D|", "43=Y|122=" + RawFixClient.time(-1) + "|11=d|55=DEC55USD|54=1|40=2|38=1|44=10|");
+            client.send("35=H|", "11=d|55=DEC55USD|54=1|");
+
+            assertThat(client.read()).contains("|35=j|", "|379=d|", "not known yet");
+        }
+    }
+
     private static String pair(final int quantity) {
         final String sell = "|55=DEC55USD|54=2|38=" + quantity;
         return "25014=pair|1385=1|73=2|11=limit" + sell + "|40=2|44=900|11=stop" + sell + "|40=3|99=1|";
@@ -193,6 +232,27 @@ class FixSessionTest {
             assertThat(RawFixClient.field(again, 58)).isEqualTo(RawFixClient.field(report, 58));
             assertThat(client.read()).contains("|35=4|34=3|", "|36=4|");
             assertThat(client.echo()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldSayWhichMessagesItCanNoLongerResend() throws SQLException {
+        final String name = name();
+        try (RawFixClient client = new RawFixClient(port(), name);
+                Connection database =
+                        DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            client.logOn(55001);
+            client.echo();
+            Sql.execute(
+                    database,
+                    "INSERT INTO fix.expiry SELECT session_id, epoch, 1 FROM fix.session WHERE comp_id = ?",
+                    name);
+
+            client.send("35=2|", "7=2|16=0|");
+            assertThat(client.echo()).contains("|35=4|").doesNotContain("|35=B|");
+            client.send("35=2|", "7=1|16=0|");
+            assertThat(client.read()).contains("|35=4|34=1|");
+            assertThat(client.read()).contains("|35=B|", "|148=REPORTS_MISSING: messages up to 1 ");
         }
     }
 

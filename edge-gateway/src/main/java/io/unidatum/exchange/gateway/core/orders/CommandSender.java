@@ -309,6 +309,11 @@ public final class CommandSender {
         return client.status().connected();
     }
 
+    /** Returns the time since the cluster's last response, in ns. */
+    public long silenceNs() {
+        return client.status().lastAnswerAgeNs();
+    }
+
     /** Returns the last event sequence reported by the cluster. */
     public long lastSequence() {
         return client.status().lastSequence();

@@ -6,6 +6,8 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.Alias;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
 import io.unidatum.exchange.gateway.core.history.Page;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
@@ -22,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Spot API queries for an account's current and past orders and fills. Thread safe. */
-record AccountOrders(Core core, ClientIdAliases newNames) {
+record AccountOrders(Core core, ClientIdAliases aliases) {
     private static final int MAX_OPEN = 100_000;
 
     CompletableFuture<JsonNode> order(final Request request) {
@@ -30,14 +32,16 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
         final Instrument instrument = parameters.market(core.instruments());
         final Target target = Target.of(parameters, "orderId", "origClientOrderId");
         parameters.rejectUnknown();
-        return find(request.account(), target.name()).thenApply(found -> {
+        return find(request.account(), target.name()).thenCompose(found -> {
             if (found == null || !instrument.symbol().equals(found.symbol())) {
                 throw unknown();
             }
-            if (!target.fits(found, newNames)) {
-                throw ApiError.badRequest("OTHER_CLIENT_ORDER_ID", "the order has another client order id");
-            }
-            return OrderJson.found(found);
+            return target.fits(found, Alias.Kind.ORDER, aliases).thenApply(fits -> {
+                if (!fits) {
+                    throw ApiError.badRequest("OTHER_CLIENT_ORDER_ID", "the order has another client order id");
+                }
+                return OrderJson.found(found);
+            });
         });
     }
 
@@ -90,14 +94,11 @@ record AccountOrders(Core core, ClientIdAliases newNames) {
         }
         final OrderFilter named =
                 new OrderFilter(account, 0, EnumSet.allOf(OrderStatus.class), name.clientOrderId(), Long.MAX_VALUE, 1);
-        final long renamed = newNames.find(account, name.clientOrderId());
-        return core.finder().orders(named, 0).thenCompose(page -> {
-            final OrderRecord known =
-                    page.orders().isEmpty() ? null : page.orders().get(0);
-            return renamed != 0 && (known == null || !known.isOpen() && known.orderId() < renamed)
-                    ? core.finder().order(account, renamed, 0)
-                    : CompletableFuture.completedFuture(known);
-        });
+        return core.finder()
+                .orders(named, 0)
+                .thenApply(
+                        page -> page.orders().isEmpty() ? null : page.orders().get(0))
+                .thenCompose(own -> aliases.find(account, Alias.Kind.ORDER, name.clientOrderId(), own));
     }
 
     /** An account's open orders, oldest first; instrument 0 stands for all instruments. */

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
@@ -17,23 +18,23 @@ public final class Operations {
 
     private final Map<String, Operation> routes = new HashMap<>();
     private final Map<String, Operation> methods = new HashMap<>();
-    private final ClientIdAliases listNames = new ClientIdAliases();
+    private final ClientIdAliases aliases;
 
-    public Operations(final Core core) {
+    public Operations(final Core core, final ClientIdAliases aliases) {
+        this.aliases = aliases;
         addMarkets(new Rules(core), new LiveMarketData(core), new MarketHistory(core));
-        final ClientIdAliases newNames = new ClientIdAliases();
-        final OrderListJson lists = new OrderListJson(listNames);
-        final AccountOrders orders = new AccountOrders(core, newNames);
+        final OrderListJson lists = new OrderListJson(aliases);
+        final AccountOrders orders = new AccountOrders(core, aliases);
         final IdempotentOrders once =
                 new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
-        addOrders(new Trading(core, once, newNames, lists), core.entry());
+        addOrders(new Trading(core, once, aliases, lists), core.entry());
         addLists(new OrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);
     }
 
     /** Returns the client id of a list for which the cluster stores none. It defaults to that of the first order. */
     public String nameOfList(final long account, final long listId, final String limitName) {
-        return listNames.of(listId, listNames.expected(account, limitName));
+        return aliases.nameOfList(account, listId, limitName);
     }
 
     /** Finds an operation by method and path, such as {@code GET /api/v3/time}; null if there is none. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -19,9 +20,9 @@ import java.util.stream.Collectors;
 /**
  * Renders order lists for the spot API. Thread safe.
  *
- * @param names client ids of lists that the cluster does not store; the default is the first order's client id.
+ * @param aliases has the client ids of lists that the cluster does not store.
  */
-public record OrderListJson(ClientIdAliases names) {
+public record OrderListJson(ClientIdAliases aliases) {
     ObjectNode placed(final List<OrderRecord> list, final ResponseType type) {
         return reported(list, order -> OrderJson.placed(order, type));
     }
@@ -53,7 +54,9 @@ public record OrderListJson(ClientIdAliases names) {
                 .put("listOrderStatus", isDone ? "ALL_DONE" : "EXECUTING")
                 .put(
                         "listClientOrderId",
-                        name.isEmpty() ? names.of(OrderJson.listId(first), first.clientOrderId()) : name)
+                        name.isEmpty()
+                                ? aliases.nameOfList(first.account(), OrderJson.listId(first), first.clientOrderId())
+                                : name)
                 .<ObjectNode>set("transactionTime", Timestamp.of(first.updatedNs()))
                 .put("symbol", MarketNames.joined(first.symbol()));
         final ArrayNode orders = json.putArray("orders");

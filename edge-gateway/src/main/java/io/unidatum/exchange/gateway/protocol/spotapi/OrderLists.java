@@ -5,13 +5,14 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.core.orders.ListCancel;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
@@ -30,7 +31,9 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
         final String word = request.parameters().word("newOrderRespType");
         final ResponseType type = word == null ? ResponseType.RESULT : ResponseType.of(word, OrderType.LIMIT, true);
         request.parameters().rejectUnknown();
-        final boolean isNamed = !name.isEmpty() && !name.equals(firstName);
+        final Alias alias = name.isEmpty() || name.equals(firstName)
+                ? null
+                : json.aliases().create(request.account(), Alias.Kind.LIST, name);
         final Request counted = request.countedIfPossible(core.entry());
         final String key = firstName.isEmpty() ? null : once.keyOf(list);
         return once.checkStop(request, list)
@@ -38,8 +41,9 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                     if (earlier != null) {
                         return earlier.orders();
                     }
-                    if (isNamed) {
-                        json.names().expect(request.account(), firstName, name);
+                    if (alias != null) {
+                        // The journal event may arrive before the response with the list's id.
+                        json.aliases().assign(alias, OrderRef.of(firstName));
                     }
                     return once.place(counted, key, once.placement(list))
                             .exceptionallyCompose(OrderLists::refused)
@@ -49,12 +53,16 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                             });
                 })
                 .<JsonNode>thenApply(whole -> {
-                    if (isNamed) {
-                        json.names().assign(request.account(), name, OrderJson.listId(whole.get(0)));
+                    if (alias != null) {
+                        json.aliases().assign(alias, OrderRef.of(OrderJson.listId(whole.get(0))));
                     }
                     return json.placed(whole, type);
                 })
-                .whenComplete((placed, failure) -> json.names().placed(request.account(), firstName));
+                .whenComplete((placed, failure) -> {
+                    if (alias != null && failure != null && !Failures.hasCode(failure, "IN_DOUBT")) {
+                        json.aliases().withdraw(alias);
+                    }
+                });
     }
 
     /** Maps WOULD_TRIGGER to INVALID_OCO, because the spot API reports it as a wrong price relationship. */
@@ -80,14 +88,7 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                             .equals(core.instruments().require(symbol).symbol())) {
                         throw Trading.rejected();
                     }
-                    // Pick the order whose cancel ends the whole list. An exit cancels its entry, and a persistent stop
-                    // its take-profit, but not vice versa.
-                    final OrderRecord open = whole.stream()
-                            .filter(order -> order.isOpen()
-                                    && (order.list().type() == ListType.OCO
-                                            || order.list().isExit(order.orderId())))
-                            .reduce((first, second) -> second.isPersistentStop() ? second : first)
-                            .orElseThrow(Trading::rejected);
+                    final OrderRecord open = ListCancel.target(whole).orElseThrow(Trading::rejected);
                     return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> whole(
@@ -116,35 +117,32 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
 
     /** Returns all orders of a list, sorted by id. */
     private CompletableFuture<List<OrderRecord>> whole(final long account, final Target target) {
-        return named(account, target.name())
-                .thenCompose(name -> orders.find(account, name))
+        return oneOf(account, target.name())
                 .thenCompose(one -> {
                     if (one == null || one.list().id() == 0) {
                         throw AccountOrders.unknown();
                     }
                     return core.finder().list(List.of(one));
                 })
-                .thenApply(whole -> {
-                    if (!target.fits(whole.get(0), json.names())
-                            && !whole.get(0).list().clientId().equals(target.clientOrderId())) {
-                        throw AccountOrders.unknown();
-                    }
-                    return whole;
-                });
+                .thenCompose(whole -> whole.get(0).list().clientId().equals(target.clientOrderId())
+                        ? CompletableFuture.completedFuture(whole)
+                        : target.fits(whole.get(0), Alias.Kind.LIST, json.aliases())
+                                .thenApply(fits -> {
+                                    if (!fits) {
+                                        throw AccountOrders.unknown();
+                                    }
+                                    return whole;
+                                }));
     }
 
-    /**
-     * Resolves a client list id. Any gateway can do so for an open list, but only the one that placed it for a closed
-     * list.
-     */
-    private CompletableFuture<OrderRef> named(final long account, final OrderRef name) {
+    /** Finds an order of a list by the list's id or client id, or by an id of that order. */
+    private CompletableFuture<OrderRecord> oneOf(final long account, final OrderRef name) {
         if (name.orderId() != 0) {
-            return CompletableFuture.completedFuture(name);
+            return orders.find(account, name);
         }
-        final long known = json.names().find(account, name.clientOrderId());
-        return core.account(account, 0, facts -> facts.openOrderOfList(name.clientOrderId())
-                .map(OrderRef::of)
-                .orElse(known == 0 ? name : OrderRef.of(known)));
+        return json.aliases()
+                .findList(account, name.clientOrderId(), 0)
+                .thenCompose(one -> one == null ? orders.find(account, name) : CompletableFuture.completedFuture(one));
     }
 
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {

@@ -1,9 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.alias.Alias;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import java.util.concurrent.CompletableFuture;
 
 /** The order that a request refers to. If {@code clientOrderId} is not null, it must also match the order. */
 record Target(OrderRef name, String clientOrderId) {
@@ -27,9 +30,9 @@ record Target(OrderRef name, String clientOrderId) {
         return clientId == null ? NO_SUCH_ORDER : new Target(OrderRef.of(clientId), null);
     }
 
-    boolean fits(final OrderRecord order, final ClientIdAliases newNames) {
+    CompletableFuture<Boolean> fits(final OrderRecord order, final Alias.Kind kind, final ClientIdAliases aliases) {
         return clientOrderId == null
-                || clientOrderId.equals(order.clientOrderId())
-                || newNames.find(order.account(), clientOrderId) == order.orderId();
+                ? CompletableFuture.completedFuture(true)
+                : aliases.isNameOf(order, kind, clientOrderId);
     }
 }

@@ -8,6 +8,8 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.Alias;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.Cancellation;
@@ -15,6 +17,7 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -25,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Places, amends and cancels orders. Thread safe. */
-record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, OrderListJson lists) {
+record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderListJson lists) {
     private static final int MAX_CANCELLED = 1_000;
 
     /** A mass cancel spends at most a quarter of its turn on the lookup, so that no later order passes it over. */
@@ -80,15 +83,16 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
     CompletableFuture<Replaced> replace(
             final Request request, final Target target, final String restriction, final ParsedOrder wanted) {
         final OrderStatus status = requiredStatus(restriction);
-        final long renamed = newNames.find(request.account(), target.name().clientOrderId());
-        if (renamed != 0) {
+        final OrderRef renamed =
+                aliases.lastGiven(request.account(), target.name().clientOrderId());
+        if (renamed != null) {
             // The replacement may have taken over the alias, but a retry still refers to the original order.
-            final Cancellation earlier = new Cancellation(OrderRef.of(renamed), status);
+            final Cancellation earlier = new Cancellation(renamed, status);
             if (core.entry().hasSent(request.origin(keyOf(earlier, wanted)))) {
                 return replace(request, earlier, wanted);
             }
         }
-        return found(request, target, null)
+        return found(request, target, null, false)
                 .thenCompose(name -> replace(request, new Cancellation(name, status), wanted));
     }
 
@@ -108,7 +112,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
 
     /** Runs the checks of {@link #place} before the old order is cancelled. */
     CompletableFuture<Void> checkReplacement(final Request request, final Target target, final NewOrderRequest order) {
-        return once.check(request, order).thenCompose(sized -> found(request, target, null)
+        return once.check(request, order).thenCompose(sized -> found(request, target, null, false)
                 // Errors about the old order are reported by the cancel.
                 .exceptionally(failure -> target.name())
                 .thenCompose(name -> core.entry().checkReplacement(request.caller(), name, sized)));
@@ -151,14 +155,25 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
             final Target target,
             final String cancelId,
             final String restriction) {
-        return found(request, target, restriction)
-                .thenCompose(name -> core.entry().cancel(request.origin(), name, instrument))
+        return cancelled(request, instrument, target, restriction)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(cancelFailure(failure)))
                 .thenCompose(cancelled -> cancelled.order().symbol() != null
                         ? CompletableFuture.completedFuture(cancelled.order())
                         : core.finder()
                                 .order(request.account(), cancelled.order().orderId(), 0))
                 .thenApply(order -> OrderJson.cancelled(order, cancelId));
+    }
+
+    private CompletableFuture<PlacedOrder> cancelled(
+            final Request request, final Instrument instrument, final Target target, final String restriction) {
+        final boolean isPlain = requiredStatus(restriction) == OrderStatus.NULL_VAL
+                && target.clientOrderId() == null
+                && aliases.lastGiven(request.account(), target.name().clientOrderId()) == null;
+        return isPlain
+                ? Failures.attempt(() -> aliases.cancel(request.origin(), target.name(), (origin, order) -> core.entry()
+                        .cancel(origin, order, instrument)))
+                : found(request, target, restriction, restriction == null)
+                        .thenCompose(name -> core.entry().cancel(request.origin(), name, instrument));
     }
 
     /** Cancels all orders in a market and lists the newest in the response. */
@@ -214,18 +229,27 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
         }
         parameters.rejectUnknown();
         final Request counted = request.counted(core.entry());
-        final CompletableFuture<JsonNode> amended =
-                request.turn().afterEarlier(() -> amend(counted, instrument, target, quantity, newName));
-        return newName == null ? amended : newNames.whilePending(request.account(), newName, amended);
+        if (newName == null) {
+            return request.turn().afterEarlier(() -> amend(counted, instrument, target, quantity, null));
+        }
+        // A cancel by the new id may follow at once, and must know to wait for this request.
+        final Alias alias = aliases.create(request.account(), Alias.Kind.ORDER, newName);
+        aliases.assign(alias, target.name());
+        return request.turn()
+                .afterEarlier(() -> amend(counted, instrument, target, quantity, alias))
+                .exceptionallyCompose(failure -> Failures.hasCode(failure, "IN_DOUBT")
+                        ? CompletableFuture.failedFuture(failure)
+                        : aliases.withdraw(alias).thenCompose(withdrawn -> CompletableFuture.failedFuture(failure)));
     }
 
+    /** The alias is null if the order keeps its id. */
     private CompletableFuture<JsonNode> amend(
             final Request request,
             final Instrument instrument,
             final Target target,
             final long quantity,
-            final String newName) {
-        return found(request, target, null)
+            final Alias alias) {
+        return found(request, target, null, false)
                 .thenCompose(name -> core.readModel().orderNow(request.account(), name.orderId(), name.clientOrderId()))
                 .thenCompose(known -> {
                     if (known == null || !known.isOpen() || !known.symbol().equals(instrument.symbol())) {
@@ -235,54 +259,65 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases newNames, Order
                         throw ApiError.unsupported("an order can only be made smaller here: cancel and replace it");
                     }
                     final OrderRef name = OrderRef.of(known.orderId());
-                    return core.entry()
-                            .amend(request.origin(), name, new AmendRequest(0, quantity, 0))
-                            .thenApply(amended -> {
-                                if (newName != null && !newName.equals(known.clientOrderId())) {
-                                    newNames.assign(request.account(), newName, known.orderId());
-                                }
-                                return OrderJson.amended(
-                                        amended.order().symbol() == null ? known : amended.order(), newName);
-                            });
+                    final CompletableFuture<Void> stored =
+                            alias == null ? CompletableFuture.completedFuture(null) : aliases.assign(alias, name);
+                    return stored.thenCompose(done ->
+                                    core.entry().amend(request.origin(), name, new AmendRequest(0, quantity, 0)))
+                            .thenApply(amended -> OrderJson.amended(
+                                    amended.order().symbol() == null ? known : amended.order(),
+                                    alias == null ? null : alias.key().name()));
                 });
     }
 
     /**
      * Resolves the target order and checks the cancel restriction. Earlier requests can change which order a client
      * order id refers to, so a lookup by that id waits for their responses.
+     *
+     * @param isUrgent whether to go on if those responses are late.
      */
-    private CompletableFuture<OrderRef> found(final Request request, final Target target, final String restriction) {
+    private CompletableFuture<OrderRef> found(
+            final Request request, final Target target, final String restriction, final boolean isUrgent) {
         final OrderStatus needed = requiredStatus(restriction);
         final boolean isById = target.name().orderId() != 0;
-        final String clientId = isById ? target.clientOrderId() : target.name().clientOrderId();
-        final boolean dependsOnEarlier = newNames.isPending(request.account(), clientId)
-                || !isById && (needed != OrderStatus.NULL_VAL || newNames.find(request.account(), clientId) != 0);
-        return dependsOnEarlier
-                ? request.turn().afterEarlier(() -> lookUp(request, target, needed))
-                : lookUp(request, target, needed);
+        final OrderRef given = aliases.lastGiven(
+                request.account(),
+                isById ? target.clientOrderId() : target.name().clientOrderId());
+        final boolean dependsOnEarlier =
+                isById ? given != null && given.orderId() == 0 : given != null || needed != OrderStatus.NULL_VAL;
+        if (!dependsOnEarlier) {
+            return lookUp(request, target, needed);
+        }
+        return isUrgent
+                ? request.turn().preferablyAfterEarlier(() -> lookUp(request, target, needed))
+                : request.turn().afterEarlier(() -> lookUp(request, target, needed));
     }
 
     /** The checks are skipped if the order is not in the read model yet. */
     private CompletableFuture<OrderRef> lookUp(final Request request, final Target target, final OrderStatus needed) {
+        final long account = request.account();
         final OrderRef name = target.name();
-        final long renamed = newNames.find(request.account(), name.clientOrderId());
-        if (needed == OrderStatus.NULL_VAL && target.clientOrderId() == null && renamed == 0) {
+        if (name.orderId() != 0 && needed == OrderStatus.NULL_VAL && target.clientOrderId() == null) {
             return CompletableFuture.completedFuture(name);
         }
-        return core.readModel()
-                .orderNow(request.account(), name.orderId(), name.clientOrderId())
-                .thenCompose(known -> {
-                    if (renamed != 0 && (known == null || !known.isOpen())) {
-                        return lookUp(request, new Target(OrderRef.of(renamed), null), needed);
-                    }
-                    if (known != null && !target.fits(known, newNames)) {
-                        throw rejected();
-                    }
-                    if (known != null && needed != OrderStatus.NULL_VAL && known.status() != needed) {
-                        throw ApiError.badRequest("CANCEL_RESTRICTED", "the order is not " + needed);
-                    }
-                    return CompletableFuture.completedFuture(name);
-                });
+        final CompletableFuture<OrderRecord> lookup = name.orderId() != 0
+                ? core.readModel().orderNow(account, name.orderId(), "")
+                : aliases.findNow(account, name.clientOrderId());
+        return lookup.thenCompose(known -> {
+            if (known == null) {
+                return CompletableFuture.completedFuture(name);
+            }
+            return target.fits(known, Alias.Kind.ORDER, aliases).thenApply(fits -> {
+                if (!fits) {
+                    throw rejected();
+                }
+                if (needed != OrderStatus.NULL_VAL && known.status() != needed) {
+                    throw ApiError.badRequest("CANCEL_RESTRICTED", "the order is not " + needed);
+                }
+                // Unless this request has waited for earlier ones, one of them may be reusing a closed order's alias.
+                final boolean isCertain = known.isOpen() || aliases.lastGiven(account, name.clientOrderId()) != null;
+                return isCertain && !name.isOf(known) ? OrderRef.of(known.orderId()) : name;
+            });
+        });
     }
 
     private static OrderStatus requiredStatus(final String restriction) {

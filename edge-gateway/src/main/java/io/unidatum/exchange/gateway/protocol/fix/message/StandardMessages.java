@@ -7,10 +7,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import quickfix.Field;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.AvgPx;
 import quickfix.field.CumQty;
 import quickfix.field.ExecID;
+import quickfix.field.Headline;
 import quickfix.field.LeavesQty;
 import quickfix.field.MsgType;
 import quickfix.field.OrdStatus;
@@ -19,6 +21,7 @@ import quickfix.field.OrigClOrdID;
 import quickfix.field.Side;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
+import quickfix.field.Text;
 
 /**
  * Adapts messages for clients with the standard FIX 4.4 dictionary, by adding required fields and removing custom ones.
@@ -26,6 +29,7 @@ import quickfix.field.Symbol;
  */
 public final class StandardMessages {
     private static final int LAST_FIELD = 956;
+    private static final int LINES_OF_TEXT = 33;
     private static final int DECIMALS = 8;
     private static final String NONE = "NONE";
 
@@ -54,6 +58,15 @@ public final class StandardMessages {
                 message.setChar(OrdStatus.FIELD, statusAfter(message));
             }
             case MsgType.ORDER_MASS_CANCEL_REPORT -> complete(message, OrderID.FIELD, NONE);
+            case MsgType.NEWS -> {
+                if (!message.hasGroup(LINES_OF_TEXT)) {
+                    final Group line = new Group(LINES_OF_TEXT, Text.FIELD);
+                    line.setString(
+                            Text.FIELD,
+                            message.getOptionalString(Headline.FIELD).orElse(NONE));
+                    message.addGroup(line);
+                }
+            }
             default -> {
                 // Other message types already have all required fields.
             }

@@ -19,9 +19,7 @@ final class Changes {
     record Change(int number, OrderRef order, Execution.Kind effect, String name, AmendRequest terms) {
         private boolean isCauseOf(final Execution execution) {
             return effect == execution.kind()
-                    && (order.orderId() == 0
-                            ? order.clientOrderId().equals(execution.order().clientOrderId())
-                            : order.orderId() == execution.order().orderId())
+                    && order.isOf(execution.order())
                     && !isResizeByExchange(execution.order());
         }
 
@@ -43,6 +41,12 @@ final class Changes {
 
     void add(final Change change) {
         inFlight.put(change.number(), change);
+    }
+
+    /** Records the order that a request has turned out to mean, unless it has been answered. */
+    void redirect(final int number, final OrderRef order) {
+        inFlight.computeIfPresent(
+                number, (key, change) -> new Change(number, order, change.effect(), change.name(), change.terms()));
     }
 
     boolean contains(final int number) {

@@ -33,6 +33,7 @@ final class NewOrders {
         final Placement placement;
         try {
             placement = once.placement(reader.read(message));
+            session.claimIds(message, placement);
         } catch (final ApiException ex) {
             session.respond(number, Responses.orderRejected(message, ex.error()));
             return;

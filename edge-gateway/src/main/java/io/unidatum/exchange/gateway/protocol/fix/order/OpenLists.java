@@ -23,13 +23,13 @@ final class OpenLists {
     private static final int MAX_EARLY_LISTS = 100_000;
 
     private final FixClient client;
-    private final ClOrdIdAliases names;
+    private final ReportedIds names;
     private final Map<Long, List<Long>> early = new LinkedHashMap<>();
     private int unanswered;
 
     OpenLists(final FixClient client) {
         this.client = client;
-        this.names = new ClOrdIdAliases(client, "list ");
+        this.names = new ReportedIds(client, "list ");
     }
 
     /** Returns the id of the order to cancel so that the named list ends, or null if no open list has this name. */

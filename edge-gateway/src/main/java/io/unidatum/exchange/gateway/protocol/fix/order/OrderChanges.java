@@ -6,8 +6,10 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
@@ -17,8 +19,10 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.sbe.common.Side;
-import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
@@ -37,61 +41,82 @@ import quickfix.field.Symbol;
  * here.
  */
 record OrderChanges(Core core) {
-    private static final Duration VIEW_WAIT = Duration.ofSeconds(1);
+    private static final long MATCH_WAIT_MS = 2_000;
+
+    /** Stands for the order of a list that has not been looked up yet. */
+    private static final OrderRef NOT_YET_KNOWN = OrderRef.of(Long.MAX_VALUE);
+
     private static final ApiError STATE_UNKNOWN = new ApiError(
             504, "IN_DOUBT", "this request was executed earlier, but the order's state cannot be read now");
+
+    /** The order to send a command for, and that order as the read model has it, or null. */
+    private record Found(OrderRef order, OrderRecord known) {}
 
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
-        final OrderRef target = target(session, message);
-        final Changes.Change change = new Changes.Change(number, target, Execution.Kind.CANCELLED, name, null);
-        final boolean isSure = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
-                && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD));
-        final boolean isPlain = isSure && !namesList(message);
-        final long account = session.client().caller().account();
+        final Target target = target(session, message);
+        final Changes.Change change = new Changes.Change(number, target.now(), Execution.Kind.CANCELLED, name, null);
+        final RequestAlias alias = new RequestAlias(session, Alias.Kind.CANCEL, name);
+        final OrderLookups lookups = session.lookups();
+        final boolean isPlain = !message.isSetField(Tags.CANCEL_RESTRICTIONS)
+                && !(message.isSetField(OrderID.FIELD) && message.isSetField(OrigClOrdID.FIELD))
+                && !namesList(message);
         // Start this lookup before the request's turn, so that a burst of cancels waits for the read model only once.
-        final CompletableFuture<OrderRecord> forSymbol =
-                isPlain && message.isSetField(Symbol.FIELD) ? orderNow(account, target) : null;
-        change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, () -> {
-            if (isPlain) {
-                return forSymbol == null
-                        ? cancel(session, message, name, target, null)
-                        : session.lookUp(forSymbol, known -> cancel(session, message, name, target, known));
+        final CompletableFuture<Found> found =
+                target.resolved().thenCompose(order -> lookups.now(order).thenApply(known -> new Found(order, known)));
+        found.thenAccept(early -> alias.give(early.order(), early.known()));
+        final Target original = original(session, message);
+
+        change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, target, alias, () -> {
+            if (!isPlain) {
+                final CompletableFuture<Found> checked = target.resolved()
+                        .thenCompose(lookups::resolve)
+                        .thenCompose(order -> requireMatch(lookups, message, order, original))
+                        .thenCompose(matched -> namesList(message)
+                                ? endOfList(lookups, matched)
+                                : CompletableFuture.completedFuture(matched));
+                return session.lookUp(checked, order -> cancel(session, message, change, order));
             }
-            final CompletableFuture<OrderRecord> matched =
-                    isSure ? orderNow(account, target) : requireMatch(session, message, target);
-            return session.lookUp(namesList(message) ? matched.thenCompose(this::lastOfList) : matched, known -> {
-                if (!namesList(message) || known == null || !known.isPersistentStop()) {
-                    return cancel(session, message, name, target, matched.join());
-                }
-                // A persistent stop survives the cancellation of its siblings. Cancel the stop itself to end the whole
-                // list.
-                final OrderRef stop = OrderRef.of(known.orderId());
-                final Changes.Change redirected =
-                        new Changes.Change(number, stop, Execution.Kind.CANCELLED, name, null);
-                session.client().execute(() -> session.changes().add(redirected));
-                return cancel(session, message, name, stop, known);
-            });
+            return message.isSetField(Symbol.FIELD) || !target.resolved().isDone()
+                    ? session.lookUp(found, order -> cancel(session, message, change, order))
+                    : cancel(session, message, change, new Found(target.now(), null));
         });
     }
 
     /** Sends a cancel at once, unless the order as the read model knows it belongs to another instrument. */
     private CompletableFuture<PlacedOrder> cancel(
-            final OrderSession session,
-            final Message message,
-            final String name,
-            final OrderRef order,
-            final OrderRecord known) {
+            final OrderSession session, final Message message, final Changes.Change change, final Found found) {
         final Instrument instrument = instrument(message);
         if (instrument != null) {
-            OrderEntry.requireMarket(known, instrument);
+            OrderEntry.requireMarket(found.known(), instrument);
         }
-        return core.entry()
-                .cancel(session.origin("change", name), order)
-                .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
-                        ? core.entry().cancel(session.origin("resent cancel", name), order)
-                        : CompletableFuture.failedFuture(failure));
+        final boolean isRestricted = message.isSetField(Tags.CANCEL_RESTRICTIONS);
+        final CommandOrigin own = session.origin("change", change.name());
+        final BiFunction<CommandOrigin, OrderRef, CompletableFuture<PlacedOrder>> send = (origin, order) -> {
+            redirect(session, change, order);
+            if (origin != own) {
+                return instrument == null
+                        ? core.entry().cancel(origin, order)
+                        : core.entry().cancel(origin, order, instrument);
+            }
+            return core.entry()
+                    .cancel(origin, order)
+                    .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
+                            ? core.entry().cancel(session.origin("resent cancel", change.name()), order)
+                            : CompletableFuture.failedFuture(failure));
+        };
+        // A restriction was checked only for the order that has been found.
+        return isRestricted
+                ? send.apply(own, found.order())
+                : session.lookups().aliases().cancel(own, found.order(), send);
+    }
+
+    /** Call before sending the command, so that its event cannot arrive first. */
+    private static void redirect(final OrderSession session, final Changes.Change change, final OrderRef order) {
+        if (!order.equals(change.order())) {
+            session.client().execute(() -> session.changes().redirect(change.number(), order));
+        }
     }
 
     /**
@@ -110,46 +135,46 @@ record OrderChanges(Core core) {
                 && (message.isSetField(ListID.FIELD) || message.isSetField(Tags.ORIGINAL_CLIENT_LIST_ID));
     }
 
-    private CompletableFuture<OrderRecord> lastOfList(final OrderRecord order) {
-        return order == null || order.list().id() == 0
-                ? CompletableFuture.completedFuture(order)
-                : orderNow(
-                        order.account(),
-                        OrderRef.of(order.list().id() + order.list().size() - 1));
+    /** A persistent stop survives the cancellation of its siblings, so it must be cancelled itself to end its list. */
+    private static CompletableFuture<Found> endOfList(final OrderLookups lookups, final Found found) {
+        final OrderRecord order = found.known();
+        if (order == null || order.list().id() == 0) {
+            return CompletableFuture.completedFuture(found);
+        }
+        final OrderRef last = OrderRef.of(order.list().id() + order.list().size() - 1);
+        return lookups.now(last)
+                .thenApply(stop -> stop != null && stop.isPersistentStop() ? new Found(last, stop) : found);
     }
 
-    /** Returns the order from the read model, or null if it is not there. */
-    private CompletableFuture<OrderRecord> orderNow(final long account, final OrderRef name) {
-        return core.readModel()
-                .orderNow(account, name.orderId(), name.clientOrderId())
-                .exceptionally(failure -> null);
+    /** Returns what this session means by a request's OrigClOrdID, or null if it has none. */
+    private static Target original(final OrderSession session, final Message message) {
+        return message.getOptionalString(OrigClOrdID.FIELD)
+                .map(session.ids()::named)
+                .orElse(null);
     }
 
     /**
      * Checks OrigClOrdID and CancelRestrictions against the order. The checks are skipped if the order is not in the
      * read model.
      */
-    private CompletableFuture<OrderRecord> requireMatch(
-            final OrderSession session, final Message message, final OrderRef target) {
+    private static CompletableFuture<Found> requireMatch(
+            final OrderLookups lookups, final Message message, final OrderRef order, final Target original) {
         final String name = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
-        final OrderRef named = session.named(name);
-        final boolean isNewName = session.changes().isNaming(name);
         final String restriction =
                 message.getOptionalString(Tags.CANCEL_RESTRICTIONS).orElse("");
-        final long account = session.client().caller().account();
-        final CompletableFuture<OrderRecord> lookup =
-                restriction.isEmpty() ? orderNow(account, target) : asOfNow(account, target);
-        return lookup.thenCompose(known -> {
+        return (restriction.isEmpty() ? lookups.now(order) : lookups.caughtUp(order)).thenCompose(known -> {
             final boolean isOwnName = known == null
-                    || name.isEmpty()
+                    || original == null
+                    || !message.isSetField(OrderID.FIELD) && !namesList(message)
                     || known.clientOrderId().isEmpty()
-                    || isNewName
-                    || name.equals(known.clientOrderId())
-                    || named.orderId() == known.orderId();
+                    || original.now().isOf(known);
             return (isOwnName
                             ? CompletableFuture.completedFuture(true)
-                            : session.isGiven(known, name).exceptionally(failure -> true))
-                    .thenApply(isMatch -> requireMatch(known, isMatch, restriction));
+                            : lookups.aliases()
+                                    .isNameOf(known, Alias.Kind.ORDER, name)
+                                    .exceptionally(failure -> true)
+                                    .completeOnTimeout(true, MATCH_WAIT_MS, TimeUnit.MILLISECONDS))
+                    .thenApply(isMatch -> new Found(order, requireMatch(known, isMatch, restriction)));
         });
     }
 
@@ -166,39 +191,68 @@ record OrderChanges(Core core) {
         return known;
     }
 
-    /** Looks up an order after the read model has caught up with the cluster. */
-    private CompletableFuture<OrderRecord> asOfNow(final long account, final OrderRef target) {
-        return core.readModel()
-                .journalEnd()
-                .thenCompose(
-                        end -> core.readModel().find(account, target.orderId(), target.clientOrderId(), end, VIEW_WAIT))
-                .thenApply(found ->
-                        found.orders().isEmpty() ? null : found.orders().get(0));
-    }
-
     /** Amends an order, which then takes the ClOrdID of the request. */
     void amend(final OrderSession session, final int number, final Message message, final String type)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
-        final OrderRef target = target(session, message);
+        final Target target = target(session, message);
+        final Target original = original(session, message);
         final AmendRequest terms = OrderReader.terms(message);
-        final long renamed = session.named(name).orderId();
-        if (renamed != 0 && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
+        final Long renamed = session.ids().reportedAs(name);
+        if (renamed != null && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
             reportStatus(session, number, message, type, renamed);
             return;
         }
-        change(session, message, type, new Changes.Change(number, target, Execution.Kind.REPLACED, name, terms), () -> {
+
+        final RequestAlias alias = new RequestAlias(session, Alias.Kind.ORDER, name);
+        // Start before the request's turn, so that a burst of replaces shares its commits.
+        final CompletableFuture<OrderRef> named = Failures.attempt(() -> {
             OrderParser.checkClientOrderId(name);
-            // Refuse before the lookup, which would hold up the cancels behind it. A repeated request may already have
-            // been executed, so refusing it could be untrue.
-            if (Repetition.of(message) == Repetition.NONE) {
-                session.requireReporting();
-            }
-            return session.lookUp(requireMatch(session, message, target), known -> {
-                requireSame(message, known);
-                return core.entry().amend(session.origin("change", name), target, terms);
-            });
+            requireReporting(session, message);
+            return target.resolved().thenCompose(order -> giveName(session.lookups(), alias, name, order));
         });
+        final Runnable takeBack = session.ids()
+                .onRequested(name, target.now().orderId() != 0 ? target : new Target(target.now(), alias.settled()));
+        alias.settled().thenRun(() -> {
+            if (alias.isUnbound()) {
+                session.client().executeAlways(takeBack);
+            }
+        });
+
+        final Changes.Change change = new Changes.Change(number, target.now(), Execution.Kind.REPLACED, name, terms);
+        change(session, message, type, change, target, alias, () -> {
+            // Refuse before the lookup, which would hold up the cancels behind it.
+            requireReporting(session, message);
+            return session.lookUp(
+                    named.thenCompose(order -> requireMatch(session.lookups(), message, order, original)), found -> {
+                        requireSame(message, found.known());
+                        redirect(session, change, found.order());
+                        return core.entry().amend(session.origin("change", name), found.order(), terms);
+                    });
+        });
+    }
+
+    /** A repeated request may already have been executed, so refusing it could be untrue. */
+    private static void requireReporting(final OrderSession session, final Message message) {
+        if (Repetition.of(message) == Repetition.NONE) {
+            session.requireReporting();
+        }
+    }
+
+    /** Stores a new ClOrdID before its request is sent, so that it outlives this gateway. Returns its order. */
+    private static CompletableFuture<OrderRef> giveName(
+            final OrderLookups lookups, final RequestAlias alias, final String name, final OrderRef target) {
+        final CompletableFuture<OrderRecord> holder = lookups.namedNow(OrderRef.of(name));
+        return lookups.resolve(target)
+                .thenCombine(holder, (order, other) -> {
+                    if (other != null && other.isOpen() && !order.isOf(other)) {
+                        throw OrderSession.ID_IN_USE.exception();
+                    }
+                    return order;
+                })
+                .thenCompose(order -> lookups.now(order)
+                        .thenCompose(known -> alias.give(order, known))
+                        .thenApply(stored -> order));
     }
 
     void cancelMany(final OrderSession session, final int number, final Message message)
@@ -217,7 +271,7 @@ record OrderChanges(Core core) {
                 number,
                 () -> core.commands()
                         .massCancel(
-                                session.origin("mass cancel", name),
+                                massCancelOrigin(session, message, name),
                                 isAll ? 0 : instrument(message).instrumentId(),
                                 side,
                                 FixValues.isYes(message, Tags.SUB_ACCOUNTS)),
@@ -228,16 +282,32 @@ record OrderChanges(Core core) {
                                 : Responses.massCancelRejected(message, error)));
     }
 
+    /**
+     * An order whose refusal was never stored is placed when the client resends it. A mass cancel that is resent behind
+     * it must then be executed again, rather than get its first outcome.
+     */
+    private static CommandOrigin massCancelOrigin(
+            final OrderSession session, final Message message, final String name) {
+        return Repetition.of(message) == Repetition.POSSIBLE_DUPLICATE && session.hasPlacedResentOrder()
+                ? session.origin("resent mass cancel", UUID.randomUUID().toString())
+                : session.origin("mass cancel", name);
+    }
+
     private void change(
             final OrderSession session,
             final Message message,
             final String type,
             final Changes.Change change,
+            final Target target,
+            final RequestAlias alias,
             final Supplier<CompletableFuture<PlacedOrder>> request) {
         final int number = change.number();
         // Register the change before sending it, because the journal event may arrive before the response.
         session.changes().add(change);
-        session.submit(number, request, (placed, error) -> {
+        session.expect(alias.settled());
+        final Supplier<CompletableFuture<PlacedOrder>> naming = () -> Failures.attempt(request)
+                .whenComplete((placed, failure) -> alias.onOutcome(target.now(), placed, failure));
+        session.submit(number, naming, (placed, error) -> {
             if (error != null) {
                 session.changes().remove(number);
                 session.respond(number, Responses.changeRejected(message, type, error));
@@ -270,24 +340,26 @@ record OrderChanges(Core core) {
         });
     }
 
-    /** Resolves the target order from its id, its list, or its current or original ClOrdID. */
-    private static OrderRef target(final OrderSession session, final Message message)
+    /** Resolves the target order from its id, its list, or any of its ClOrdIDs. */
+    private static Target target(final OrderSession session, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         if (message.isSetField(OrderID.FIELD)) {
-            return byId(message, OrderID.FIELD);
+            return Target.of(byId(message, OrderID.FIELD));
         }
         if (message.isSetField(ListID.FIELD)) {
-            return byId(message, ListID.FIELD);
+            return Target.of(byId(message, ListID.FIELD));
         }
         if (message.isSetField(Tags.ORIGINAL_CLIENT_LIST_ID)) {
             final String list = message.getString(Tags.ORIGINAL_CLIENT_LIST_ID);
             final Long first = session.lists().find(list);
-            if (first == null) {
-                throw new IncorrectTagValue(Tags.ORIGINAL_CLIENT_LIST_ID, list, "no open list has this id");
+            if (first != null) {
+                return Target.of(OrderRef.of(first));
             }
-            return OrderRef.of(first);
+            // The list may still be in flight, have ended, or belong to another session.
+            return new Target(NOT_YET_KNOWN, session.earlierOutcomes().thenCompose(done -> session.lookups()
+                    .endOfList(list)));
         }
-        return session.named(message.getString(OrigClOrdID.FIELD));
+        return session.ids().named(message.getString(OrigClOrdID.FIELD));
     }
 
     private static OrderRef byId(final Message message, final int field) throws FieldNotFound, IncorrectTagValue {

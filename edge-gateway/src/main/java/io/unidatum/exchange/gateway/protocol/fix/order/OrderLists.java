@@ -3,12 +3,15 @@ package io.unidatum.exchange.gateway.protocol.fix.order;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.alias.Alias;
+import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.Placement;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
@@ -50,16 +53,19 @@ final class OrderLists {
             throws FieldNotFound, IncorrectTagValue {
         final List<Group> entries = message.getGroups(NoOrders.FIELD);
         final String name = message.getString(Tags.CLIENT_LIST_ID);
-        final OrderListRequest list;
+        final Placement placement;
         try {
-            list = read(message, entries, name);
+            placement = once.placement(read(message, entries, name));
+            session.claimIds(message, placement);
         } catch (final ApiException ex) {
             session.respond(number, ListReports.rejected(session, message, ex.error()));
             return;
         }
         session.lists().begin();
-        final Placement placement = once.placement(list);
-        final NewList handler = new NewList(core.entry(), once, session, number, message, name, placement);
+        final ClientIdAliases aliases = session.lookups().aliases();
+        final Alias alias = aliases.create(session.client().caller().account(), Alias.Kind.LIST, name);
+        aliases.assign(alias, OrderRef.of(placement.orders().get(0).clientOrderId()));
+        final NewList handler = new NewList(core.entry(), once, session, number, message, name, alias, placement);
         new PendingPlacement(session, message, placement, handler).start(number);
     }
 
@@ -70,6 +76,7 @@ final class OrderLists {
             int number,
             Message message,
             String name,
+            Alias alias,
             Placement placement)
             implements PendingPlacement.Handler, IdempotentOrders.Request {
         @Override
@@ -108,6 +115,7 @@ final class OrderLists {
         }
 
         private void onStarted(final List<OrderRecord> orders) {
+            session.lookups().aliases().assign(alias, OrderRef.of(orders.get(0).orderId()));
             final boolean hasEnded = session.lists().placed(orders.get(0).list(), name);
             session.respond(number, ListReports.accepted(message, name, orders, false));
             if (hasEnded) {
@@ -117,12 +125,14 @@ final class OrderLists {
 
         @Override
         public void onResolved(final List<OrderRecord> orders) {
+            session.lookups().aliases().assign(alias, OrderRef.of(orders.get(0).orderId()));
             final boolean hasEnded = session.lists().found(orders, name);
             session.respond(number, ListReports.accepted(message, name, orders, hasEnded));
         }
 
         @Override
         public void onRejected(final ApiError error) {
+            session.lookups().aliases().withdraw(alias);
             session.lists().answered();
             session.respond(number, ListReports.rejected(session, message, error));
         }
@@ -147,7 +157,7 @@ final class OrderLists {
             requireInstructions(entries, i, isPair);
             orders.add(reader.read(entries.get(i), i == 0 || !isBracket));
         }
-        // A list id that does not fit the cluster's field is stored only in this session.
+        // A list id that does not fit the cluster's field is only an alias.
         final boolean fits = name.matches("[ -~]{1,36}");
         final OrderListRequest list = new OrderListRequest(
                 isPair ? ListType.OCO : isBracket ? ListType.BRACKET : ListType.OTO, fits ? name : "", orders);

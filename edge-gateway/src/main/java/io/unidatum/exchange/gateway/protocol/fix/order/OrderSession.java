@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.EarlierOrders;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
-import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.gateway.core.orders.NewOrderRequest;
 import io.unidatum.exchange.gateway.core.orders.Placement;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -32,9 +32,11 @@ import quickfix.Message;
  * to the connection's event loop.
  */
 final class OrderSession {
+    static final ApiError ID_IN_USE =
+            new ApiError(409, "DUPLICATE_CLIENT_ORDER_ID", "another open order has this id: choose another");
+
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderSession.class);
 
-    private static final String ORDER = "order ";
     private static final int MAX_LOOKUPS = 16;
     private static final ApiError CANNOT_REPORT = new ApiError(
             503,
@@ -50,7 +52,9 @@ final class OrderSession {
     private final FixClient client;
     private final OrderParts parts;
     private final EarlierOrders earlier;
-    private final ClOrdIdAliases names;
+    private final ClOrdIds ids;
+    private final OrderLookups orders;
+    private final OrdersInDoubt inDoubt;
     private final OpenLists lists;
     private final Changes changes = new Changes();
     private final ConnectionWatch watch;
@@ -59,6 +63,8 @@ final class OrderSession {
     /** Recent lookups of earlier orders. Each future completes only after all previous ones. */
     private final Deque<CompletableFuture<?>> lookups = new ArrayDeque<>();
 
+    private CompletableFuture<?> outcomes = CompletableFuture.completedFuture(null);
+    private volatile boolean hasPlacedResentOrder;
     private boolean isReady;
     private Following following;
     private boolean isEnded;
@@ -68,7 +74,10 @@ final class OrderSession {
         this.client = client;
         this.parts = parts;
         this.earlier = earlier;
-        this.names = new ClOrdIdAliases(client, ORDER);
+        this.ids = new ClOrdIds(client);
+        this.orders =
+                new OrderLookups(parts.core(), parts.aliases(), client.caller().account());
+        this.inDoubt = new OrdersInDoubt(client, parts.core().entry().clusterTimeNs());
         this.lists = new OpenLists(client);
         this.watch = new ConnectionWatch(client, parts);
         this.unreported = new UnreportedOrders(this, parts);
@@ -78,25 +87,55 @@ final class OrderSession {
         return client;
     }
 
-    /** Resolves a current or original ClOrdID to an order reference. */
-    OrderRef named(final String name) {
-        final Long id = names.find(name);
-        return id == null ? OrderRef.of(name) : OrderRef.of(id);
+    ClOrdIds ids() {
+        return ids;
     }
 
-    private String nameOf(final OrderRecord order) {
-        final String given = names.of(order.orderId());
-        return given == null ? order.clientOrderId() : given;
+    OrderLookups lookups() {
+        return orders;
     }
 
-    /** Whether any session of the account has assigned this ClOrdID to the order. */
-    CompletableFuture<Boolean> isGiven(final OrderRecord order, final String name) {
-        return client.isNoted(ORDER + order.orderId(), name);
+    OrdersInDoubt inDoubt() {
+        return inDoubt;
+    }
+
+    /** Admits the ClOrdIDs of new orders. The cluster knows only the ids under which orders were placed. */
+    void claimIds(final Message message, final Placement placement) {
+        // A repeated order may be the one that a replace has named so, and is looked up instead.
+        if (Repetition.of(message) != Repetition.NONE) {
+            return;
+        }
+        for (final NewOrderRequest order : placement.orders()) {
+            if (ids.isOfReplacedOrder(order.clientOrderId()) || changes.isNaming(order.clientOrderId())) {
+                throw ID_IN_USE.exception();
+            }
+        }
+        placement.orders().forEach(order -> ids.onPlaced(order.clientOrderId()));
+    }
+
+    /** Makes later lookups wait for the outcome of a request. */
+    void expect(final CompletableFuture<?> outcome) {
+        outcomes = CompletableFuture.allOf(outcomes, outcome.exceptionally(failure -> null));
+    }
+
+    /** Completes when all requests received so far have an outcome, so that a lookup finds their effects. */
+    CompletableFuture<?> earlierOutcomes() {
+        return outcomes;
+    }
+
+    /** Thread safe. */
+    void onResentOrderPlaced() {
+        hasPlacedResentOrder = true;
+    }
+
+    /** Whether this connection has placed an order that the client first sent over an earlier one. */
+    boolean hasPlacedResentOrder() {
+        return hasPlacedResentOrder;
     }
 
     /** Builds a status report with the order's ClOrdID in this session. */
     Message statusOf(final OrderRecord order) {
-        return ReportWriter.ofStatus(order, nameOf(order));
+        return ReportWriter.ofStatus(order, ids.of(order));
     }
 
     UnreportedOrders unreported() {
@@ -252,15 +291,18 @@ final class OrderSession {
         }
         final OrderRecord order = execution.order();
         final Changes.Change change = changes.take(execution);
-        final String before = nameOf(order);
+        final String before = ids.of(order);
+        if (execution.kind() == Execution.Kind.NEW) {
+            ids.onPlaced(order.clientOrderId());
+        }
         if (change != null) {
             client.settle(change.number());
             if (change.effect() == Execution.Kind.REPLACED) {
-                names.assign(order.orderId(), change.name());
+                ids.onReplaced(order.orderId(), change.name());
             }
         }
         if (!order.isOpen()) {
-            names.forget(order.orderId());
+            ids.onClosed(order.orderId());
         }
         client.send(
                 change == null

@@ -5,11 +5,13 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.fix.message.BusinessRejects;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
+import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
 import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqID;
@@ -24,28 +26,41 @@ record OrderStatusRequests(Core core) {
     private static final int MAX_ORDERS = 10_000;
     private static final ApiError UNKNOWN =
             new ApiError(404, "UNKNOWN_ORDER", "your account has never had an order with this id");
+    private static final ApiError IN_DOUBT =
+            new ApiError(504, "IN_DOUBT", "it is not known yet whether the order was placed: ask again");
     private static final ApiError NONE_OPEN = new ApiError(404, "UNKNOWN_ORDER", "there is no such open order");
 
-    /** Reports one order, identified by its id or by its current or original ClOrdID. */
+    /** Reports one order, identified by its id or by any of its ClOrdIDs. */
     void status(final OrderSession session, final int number, final Message message) throws FieldNotFound {
         final String id = message.getOptionalString(OrderID.FIELD).orElse("");
         final String name = id.isEmpty() ? message.getString(ClOrdID.FIELD) : "";
+        final Target target = id.matches("[1-9][0-9]{0,17}")
+                ? Target.of(OrderRef.of(Long.parseLong(id)))
+                : session.ids().named(name);
+        final CompletableFuture<?> earlier = session.earlierOutcomes();
         session.submit(
                 number,
-                () -> {
-                    final OrderRef order =
-                            id.matches("[1-9][0-9]{0,17}") ? OrderRef.of(Long.parseLong(id)) : session.named(name);
-                    return core.finder()
-                            .latest(session.client().caller().account(), order.orderId(), order.clientOrderId());
-                },
+                () -> earlier.thenCompose(done -> target.resolved()).thenCompose(session.lookups()::latest),
                 (known, error) -> {
-                    final Message report = known == null
-                            ? Responses.orderRejected(message, error == null ? UNKNOWN : error)
-                            : session.statusOf(known);
-                    message.getOptionalString(OrdStatusReqID.FIELD)
-                            .ifPresent(request -> report.setString(OrdStatusReqID.FIELD, request));
+                    final boolean mayExist = error != null
+                            || session.inDoubt().contains(target.now().clientOrderId());
+                    if (known == null && mayExist) {
+                        session.respond(number, unanswered(number, message, error == null ? IN_DOUBT : error));
+                        return;
+                    }
+                    final Message report =
+                            known == null ? Responses.orderRejected(message, UNKNOWN) : session.statusOf(known);
+                    if (known != null && !name.isEmpty() && !name.equals(known.clientOrderId())) {
+                        report.setString(ClOrdID.FIELD, name);
+                    }
+                    Responses.copy(message, report, OrdStatusReqID.FIELD);
                     session.respond(number, report);
                 });
+    }
+
+    /** An execution report would need an OrdStatus, and "rejected" invites the client to place the order again. */
+    private static Message unanswered(final int number, final Message request, final ApiError error) {
+        return BusinessRejects.of(number, request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, error.message());
     }
 
     /** Reports all open orders, optionally for one symbol. */
@@ -58,7 +73,8 @@ record OrderStatusRequests(Core core) {
             throw new IncorrectTagValue(MassStatusReqType.FIELD, type, "must be 1, for a symbol, or 7, for all");
         }
         final String symbol = isAll ? null : message.getString(Symbol.FIELD);
-        session.submit(number, () -> openOrders(session, symbol), (orders, error) -> {
+        final CompletableFuture<?> earlier = session.earlierOutcomes();
+        session.submit(number, () -> earlier.thenCompose(done -> openOrders(session, symbol)), (orders, error) -> {
             if (error != null) {
                 session.respond(number, Responses.orderRejected(message, error));
                 return;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.Placement;
@@ -50,6 +51,8 @@ final class PendingPlacement {
     private final Placement placement;
     private final Handler handler;
     private final long receivedNs;
+    private final CompletableFuture<Void> handled = new CompletableFuture<>();
+    private final boolean wasInDoubt;
     private volatile boolean isSent;
 
     /**
@@ -84,16 +87,20 @@ final class PendingPlacement {
         this.placement = placement;
         this.handler = handler;
         this.receivedNs = session.clusterTimeNs();
+        this.wasInDoubt = session.inDoubt().contains(placement.orders().get(0).clientOrderId());
     }
 
     void start(final int number) {
         final CompletableFuture<Lookup> ahead = repetition == Repetition.NONE ? null : session.findAhead(this::lookUp);
-        session.submit(number, () -> track(execute(ahead)), this::onOutcome);
+        session.expect(handled);
+        session.submit(number, () -> track(Failures.attempt(() -> execute(ahead))), this::onOutcome);
     }
 
     private CompletableFuture<IdempotentOrders.Outcome> track(
             final CompletableFuture<IdempotentOrders.Outcome> outcome) {
         session.unreported().add(placement, outcome, () -> isSent);
+        // A cancel that waits for this outcome must be sent even if the client has left by then.
+        outcome.whenComplete((result, failure) -> handled.complete(null));
         return outcome;
     }
 
@@ -128,12 +135,18 @@ final class PendingPlacement {
         if (repetition == Repetition.POSSIBLE_DUPLICATE && isTooLate()) {
             throw TOO_LATE.exception();
         }
+        if (repetition == Repetition.POSSIBLE_DUPLICATE && wasInDoubt) {
+            throw IN_DOUBT.exception();
+        }
         return send();
     }
 
     private CompletableFuture<IdempotentOrders.Outcome> send() {
         session.requireReporting();
         isSent = true;
+        if (repetition == Repetition.POSSIBLE_DUPLICATE) {
+            session.onResentOrderPlaced();
+        }
         return handler.send();
     }
 
@@ -149,8 +162,10 @@ final class PendingPlacement {
 
     private void onOutcome(final IdempotentOrders.Outcome outcome, final ApiError error) {
         if (error == null) {
+            session.inDoubt().remove(placement);
             handler.onAccepted(outcome);
         } else if (error.code().equals(IN_DOUBT.code())) {
+            session.inDoubt().add(placement, session.clusterTimeNs());
             resolveLater();
         } else {
             handler.onRejected(error);
@@ -176,13 +191,18 @@ final class PendingPlacement {
                     if (failure != null) {
                         resolveLater();
                     } else if (orders.isEmpty() || isEarlierUseOfId(orders.get(0))) {
-                        session.unreported().remove(placement);
+                        forget();
                         handler.onRejected(LOST);
                     } else {
-                        session.unreported().remove(placement);
+                        forget();
                         handler.onResolved(orders);
                     }
                 }));
+    }
+
+    private void forget() {
+        session.unreported().remove(placement);
+        session.inDoubt().remove(placement);
     }
 
     private boolean isEarlierUseOfId(final OrderRecord order) {

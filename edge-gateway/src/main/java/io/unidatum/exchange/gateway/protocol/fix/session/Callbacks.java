@@ -86,7 +86,7 @@ final class Callbacks implements Application {
         if (isPersistent) {
             requireStorable(message.toRawString());
         }
-        if (!connection.isSettled(message)) {
+        if (!connection.isSettled(message) && !connection.rejectIfTooFast(message)) {
             service.onMessage(connection, message);
         }
     }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import quickfix.Message;
@@ -82,9 +81,6 @@ public interface FixClient {
      * Stores a note with the session's next message. A null value deletes it. Call only on the connection's event loop.
      */
     void note(String name, String value);
-
-    /** Whether any session of this account and service, on any gateway, has stored this note. */
-    CompletableFuture<Boolean> isNoted(String name, String value);
 
     /**
      * Authenticates an additional API key as if the client had logged on with it.

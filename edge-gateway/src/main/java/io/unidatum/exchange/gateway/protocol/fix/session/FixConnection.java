@@ -1,12 +1,11 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.protocol.fix.message.BusinessRejects;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
-import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -26,8 +24,11 @@ import quickfix.MessageUtils;
 import quickfix.Responder;
 import quickfix.Session;
 import quickfix.SessionID;
+import quickfix.field.BusinessRejectReason;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.PossDupFlag;
+import quickfix.field.PossResend;
 
 /**
  * Connects a client's socket to a QuickFIX/J session. Confined to the port's event loop, except for the thread-safe
@@ -35,7 +36,7 @@ import quickfix.field.MsgType;
  */
 final class FixConnection implements FixClient, Responder {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixConnection.class);
-    private static final int MESSAGES_PER_SECOND = 10_000;
+    private static final String TOO_FAST = "more than " + MessageLimit.PER_SECOND + " messages a second";
 
     /** Maximum size of a gap in inbound sequence numbers. */
     private static final int MAX_AHEAD = 10_000;
@@ -59,7 +60,7 @@ final class FixConnection implements FixClient, Responder {
     private final MessageFrames frames = new MessageFrames();
     private final Deque<String> received = new ArrayDeque<>();
     private final Outbox outbox;
-    private final Bucket messages = Sockets.perSecond(MESSAGES_PER_SECOND);
+    private final MessageLimit limit;
     private final long connectedNs = System.nanoTime();
     private final Thread thread = Thread.currentThread();
     private SessionState.Key key;
@@ -69,8 +70,11 @@ final class FixConnection implements FixClient, Responder {
     private SessionStore store;
     private DictionaryDetector fields;
     private OrderGate gate;
+    private ClusterWatch cluster;
+    private Message refused;
     private Supplier<String> storeLostHandler = () -> "";
     private int heldBytes;
+    private boolean hasCancelWaiting;
     private boolean isBusy;
     private boolean isCaughtUp;
     private boolean isEnded;
@@ -84,6 +88,7 @@ final class FixConnection implements FixClient, Responder {
         this.socket = socket;
         this.proxyHeader = new ProxyHeader(isProxied);
         this.outbox = new Outbox(socket);
+        this.limit = new MessageLimit(port.sessions().clock());
     }
 
     void onBytes(final Buffer bytes) {
@@ -95,7 +100,7 @@ final class FixConnection implements FixClient, Responder {
             end("this gateway did not respond for too long: log on again");
             return;
         }
-        if (!frames.onBytes(own, received::add)) {
+        if (!frames.onBytes(own, this::onFrame)) {
             LOGGER.info("event=fix_garbage address={}", address());
             end(null);
             return;
@@ -104,9 +109,16 @@ final class FixConnection implements FixClient, Responder {
             heldBytes += own.length();
             if (heldBytes > MAX_HELD_BYTES) {
                 socket.pause();
+                // The unread input may have cancels.
+                hasCancelWaiting = true;
             }
         }
         drain(true);
+    }
+
+    private void onFrame(final String text) {
+        received.add(text);
+        hasCancelWaiting |= OrderGate.isCancel(text);
     }
 
     ClientChannel channel() {
@@ -162,7 +174,7 @@ final class FixConnection implements FixClient, Responder {
     }
 
     private void pollGate() {
-        if (gate.poll()) {
+        if (gate.poll(hasCancelWaiting)) {
             resume();
             // The probe's result applies to every message that has waited for it.
             drain(false);
@@ -184,6 +196,7 @@ final class FixConnection implements FixClient, Responder {
                 onMessage(text);
             }
         }
+        hasCancelWaiting &= !received.isEmpty();
         outbox.release();
     }
 
@@ -195,10 +208,12 @@ final class FixConnection implements FixClient, Responder {
     }
 
     /** Attaches the loaded session and passes it the Logon. */
-    void begin(final Session begun, final SessionStore kept) {
+    void begin(final Session begun, final SessionStore kept, final int heartbeatS) {
         session = begun;
+        session.setHeartBeatInterval(heartbeatS);
         store = kept;
         gate = port.sessions().gateFor(kept);
+        cluster = new ClusterWatch(port.contact(), heartbeatS, System.nanoTime());
         fields = new DictionaryDetector(this, port.sessions());
         session.setResponder(this);
         process(logon);
@@ -213,6 +228,10 @@ final class FixConnection implements FixClient, Responder {
             return;
         }
         pollGate();
+        final Message notice = cluster.poll(System.nanoTime());
+        if (notice != null) {
+            sendNow(notice, 0);
+        }
         port.service().onTick(this);
         runSessionTimers();
     }
@@ -284,8 +303,15 @@ final class FixConnection implements FixClient, Responder {
             LOGGER.debug("event=fix_garbled session={} reason={}", key, ex.toString());
             return;
         }
-        if (!messages.tryConsume(1)) {
-            leave("more than " + MESSAGES_PER_SECOND + " messages a second");
+        final MessageLimit.Verdict verdict = limit.count(FixValues.typeOf(message));
+        if (limit.isExceeded() && session.isEnabled()) {
+            leave(TOO_FAST);
+        }
+        if (verdict == MessageLimit.Verdict.DROP || isEnded) {
+            return;
+        }
+        if (verdict == MessageLimit.Verdict.REFUSE) {
+            refuse(message);
         } else if (numberOf(message) > session.getExpectedTargetNum() + MAX_AHEAD) {
             leave("more than " + MAX_AHEAD + " messages are missing: send them, or log on with ResetSeqNumFlag (141)");
         } else if (key.purpose().isPersistent() && MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
@@ -293,6 +319,27 @@ final class FixConnection implements FixClient, Responder {
         } else {
             process(message);
         }
+    }
+
+    /** Processes a message beyond the rate limit only so far that the cancels behind it are in sequence. */
+    private void refuse(final Message message) {
+        if (key.purpose() == FixPurpose.ORDERS && !MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
+            refused = message;
+            process(message);
+            refused = null;
+        }
+    }
+
+    /** Rejects a request if it exceeds the rate limit, and returns whether it did. */
+    boolean rejectIfTooFast(final Message request) {
+        // A repeated request may have been executed already, so a reject could mislead.
+        final boolean isRepeated = FixValues.isYes(request.getHeader(), PossDupFlag.FIELD)
+                || FixValues.isYes(request.getHeader(), PossResend.FIELD);
+        if (request != refused || isRepeated) {
+            return false;
+        }
+        sendNow(BusinessRejects.of(numberOf(request), request, BusinessRejectReason.OTHER, TOO_FAST), 0);
+        return true;
     }
 
     private void onFault(final Exception fault) {
@@ -396,11 +443,6 @@ final class FixConnection implements FixClient, Responder {
     @Override
     public void note(final String name, final String value) {
         store.note(name, value);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isNoted(final String name, final String value) {
-        return port.sessions().isNoted(key, name, value);
     }
 
     @Override

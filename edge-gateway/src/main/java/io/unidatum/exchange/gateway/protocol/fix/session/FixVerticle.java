@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
 
 /** Serves one FIX port: accepts connections up to the limits and drives their timers. */
 public final class FixVerticle extends VerticleBase {
+    static final long TICK_MS = 250;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(FixVerticle.class);
 
-    private static final long TICK_MS = 250;
     private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** Time allowed for a client to read the Logout message before its socket is closed. */
@@ -48,7 +49,12 @@ public final class FixVerticle extends VerticleBase {
     private volatile int port;
 
     /** Dependencies shared by all sessions. */
-    public record Parts(Sessions sessions, KeyCheck keys, TestAccounts testAccounts, ClientChannels channels) {}
+    public record Parts(
+            Sessions sessions,
+            KeyCheck keys,
+            TestAccounts testAccounts,
+            ClientChannels channels,
+            ClusterContact contact) {}
 
     /** Constructs a port; it is opened when the verticle is deployed. */
     public FixVerticle(
@@ -107,6 +113,10 @@ public final class FixVerticle extends VerticleBase {
 
     Sessions sessions() {
         return parts.sessions();
+    }
+
+    ClusterContact contact() {
+        return parts.contact();
     }
 
     LogonHandler logons() {

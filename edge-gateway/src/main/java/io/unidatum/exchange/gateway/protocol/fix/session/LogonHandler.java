@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.protocol.fix.message.Notices;
 import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,7 +84,8 @@ final class LogonHandler {
             // sequence numbers first.
             port.othersOf(connection).forEach(other -> other.store().storeNumbers());
             sessions.open(key)
-                    .whenComplete((state, failure) -> loop.runOnContext(turn -> onOpened(connection, state, failure)));
+                    .whenComplete(
+                            (opened, failure) -> loop.runOnContext(turn -> onOpened(connection, opened, failure)));
         }
     }
 
@@ -113,7 +115,7 @@ final class LogonHandler {
         }
     }
 
-    private void onOpened(final FixConnection connection, final SessionState state, final Throwable failure) {
+    private void onOpened(final FixConnection connection, final Sessions.Opened opened, final Throwable failure) {
         if (connection.isEnded()) {
             return;
         }
@@ -121,7 +123,7 @@ final class LogonHandler {
             connection.end("your session cannot be read right now: log on again in a moment");
             return;
         }
-        final SessionStore store = new SessionStore(connection, state, sessions::write);
+        final SessionStore store = new SessionStore(connection, opened.state(), sessions::write);
         final int number = FixConnection.numberOf(connection.logon());
         if (number < store.getNextTargetMsgSeqNum() && !LogonCheck.isReset(connection.logon())) {
             connection.end("MsgSeqNum too low, expecting " + store.getNextTargetMsgSeqNum() + " but received " + number
@@ -135,9 +137,12 @@ final class LogonHandler {
         port.othersOf(connection).forEach(FixConnection::onTakenOver);
         final Session session = maker.make(
                 connection.key().compId(), store, new Callbacks(connection, port.service(), maker.gateway()));
-        session.setHeartBeatInterval(Integer.parseInt(
-                connection.logon().getOptionalString(HeartBtInt.FIELD).orElseThrow()));
-        connection.begin(session, store);
+        final String heartbeat =
+                connection.logon().getOptionalString(HeartBtInt.FIELD).orElseThrow();
+        connection.begin(session, store, Integer.parseInt(heartbeat));
+        if (opened.state().position() < opened.archivedPosition()) {
+            connection.send(Notices.archived(opened.archivedPosition()), opened.archivedPosition());
+        }
         port.onBegun(connection);
         connection.proceed();
     }

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
+import quickfix.MessageUtils;
 import quickfix.field.MsgType;
 
 /**
@@ -14,6 +15,9 @@ import quickfix.field.MsgType;
 final class OrderGate {
     /** After this time, orders are refused, so that they neither execute late nor hold up the cancels behind them. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The shorter wait of an order that has a cancel behind it. The cancel may not pass it, and must not be late. */
+    private static final long MAX_CANCEL_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Set<String> GATED =
             Set.of(MsgType.ORDER_SINGLE, MsgType.ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST);
@@ -43,7 +47,7 @@ final class OrderGate {
     }
 
     /** Checks the probe, and returns true once when the wait is over, whether orders are then accepted or refused. */
-    boolean poll() {
+    boolean poll(final boolean hasCancelWaiting) {
         if (probe == null) {
             return false;
         }
@@ -53,7 +57,8 @@ final class OrderGate {
             isRefusing = false;
             return wasHolding;
         }
-        isRefusing = probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= maxWaitNs;
+        final long limitNs = hasCancelWaiting ? Math.min(maxWaitNs, MAX_CANCEL_DELAY_NS) : maxWaitNs;
+        isRefusing = isRefusing || probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= limitNs;
         return wasHolding && isRefusing;
     }
 
@@ -70,7 +75,16 @@ final class OrderGate {
         return isRefusing;
     }
 
+    static boolean isCancel(final String message) {
+        return MessageLimit.reducesRisk(typeOf(message));
+    }
+
     private static boolean isGated(final String message) {
-        return GATED.stream().anyMatch(type -> message.contains("\u000135=" + type + "\u0001"));
+        return GATED.contains(typeOf(message));
+    }
+
+    private static String typeOf(final String message) {
+        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
+        return type == null ? "" : type;
     }
 }

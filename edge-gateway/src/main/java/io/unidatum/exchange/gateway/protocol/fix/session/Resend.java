@@ -1,9 +1,11 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
+import io.unidatum.exchange.gateway.protocol.fix.message.Notices;
 import io.vertx.core.Context;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import quickfix.FieldNotFound;
 import quickfix.InvalidMessage;
 import quickfix.Message;
@@ -35,6 +37,7 @@ final class Resend {
     private final Sessions sessions;
     private final Context loop;
     private final Message request;
+    private final int first;
     private int next;
     private int last;
 
@@ -51,6 +54,7 @@ final class Resend {
             // Leave the malformed request for QuickFIX/J to reject.
             last = -1;
         }
+        first = next;
         if (last == 0 || last > sent) {
             last = sent;
         }
@@ -70,27 +74,34 @@ final class Resend {
             return;
         }
         final int end = Math.min(last, next + CHUNK - 1);
-        sessions.messages(connection.store(), next, end)
-                .whenComplete((messages, failure) -> loop.runOnContext(turn -> {
-                    if (connection.isEnded()) {
-                        return;
-                    }
-                    if (failure != null) {
-                        connection.end("your messages cannot be read right now: log on again in a moment");
-                    } else if (end == last) {
-                        finish(messages);
-                    } else {
-                        send(messages, end);
-                        next();
-                    }
-                }));
+        final CompletableFuture<List<String>> chunk = sessions.messages(connection.store(), next, end);
+        // Ask for the expiry last, so that it covers messages that were deleted during this resend.
+        final CompletableFuture<Integer> expiry =
+                end == last ? sessions.lastExpiredAfter(chunk, connection.store()) : chunk.thenApply(messages -> 0);
+        expiry.whenComplete((lastExpired, failure) -> loop.runOnContext(turn -> {
+            if (connection.isEnded()) {
+                return;
+            }
+            if (failure != null) {
+                connection.end("your messages cannot be read right now: log on again in a moment");
+            } else if (end == last) {
+                finish(chunk.join(), lastExpired);
+            } else {
+                send(chunk.join(), end);
+                next();
+            }
+        }));
     }
 
-    private void finish(final List<String> messages) {
+    private void finish(final List<String> messages, final int lastExpired) {
         request.setInt(BeginSeqNo.FIELD, next);
         request.setInt(EndSeqNo.FIELD, last);
         connection.store().load(messages);
         connection.process(request);
+        if (lastExpired >= first) {
+            // The gap fill alone would claim that nothing of importance was skipped.
+            connection.send(Notices.expired(lastExpired), 0);
+        }
         connection.proceed();
     }
 

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.gateway.core.account.AccountChange;
+import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
 import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -70,9 +72,7 @@ final class SessionDatabase implements AutoCloseable {
             )
             SELECT session_id FROM kept""";
 
-    private static final String IS_NOTED = """
-            SELECT 1 FROM fix.session s JOIN fix.note n USING (session_id)
-            WHERE s.service = ? AND s.account_id = ? AND n.name = ? AND n.value = ?""";
+    private static final String LAST_EXPIRED = "SELECT sequence FROM fix.expiry WHERE session_id = ? AND epoch = ?";
 
     private static final String MESSAGES = """
             SELECT content FROM fix.message WHERE session_id = ? AND epoch = ? AND sequence BETWEEN ? AND ?
@@ -81,8 +81,15 @@ final class SessionDatabase implements AutoCloseable {
     private static final String NOTES = "SELECT name, value FROM fix.note WHERE session_id = ?";
 
     private static final String FORGET = """
-            DELETE FROM fix.message m USING fix.session s WHERE m.session_id = s.session_id
-            AND (m.epoch < s.epoch OR m.sequence < s.next_out - ? OR m.sent_at < now() - ? * interval '1 day')""";
+            WITH deleted AS (
+              DELETE FROM fix.message m USING fix.session s WHERE m.session_id = s.session_id
+              AND (m.epoch < s.epoch OR m.sequence < s.next_out - ? OR m.sent_at < now() - ? * interval '1 day')
+              RETURNING m.session_id, m.epoch, m.sequence, m.epoch = s.epoch AS is_current
+            )
+            INSERT INTO fix.expiry (session_id, epoch, sequence)
+            SELECT session_id, epoch, max(sequence) FROM deleted WHERE is_current GROUP BY session_id, epoch
+            ON CONFLICT (session_id) DO UPDATE SET epoch = excluded.epoch, sequence = excluded.sequence
+            WHERE (excluded.epoch, excluded.sequence) > (expiry.epoch, expiry.sequence)""";
 
     private final DataSource direct;
     private final HikariDataSource pool;
@@ -110,10 +117,19 @@ final class SessionDatabase implements AutoCloseable {
         return state(BEGIN, key.purpose().text(), key.account(), key.compId(), position);
     }
 
-    /** Whether any session of the same account and service has the given note. */
-    boolean isNoted(final SessionState.Key one, final String name, final String value) throws SQLException {
-        return !query(IS_NOTED, row -> true, one.purpose().text(), one.account(), name, value)
-                .isEmpty();
+    /** Returns the number of a session's last message that {@link #forget} has deleted, or 0. */
+    int lastExpired(final long sessionId, final int epoch) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            return (int) Sql.number(connection, LAST_EXPIRED, sessionId, epoch);
+        }
+    }
+
+    /** Returns the event position of the end of the ledger's last archived period, or 0 if there is none. */
+    long archivedPosition() throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            final long sequence = ArchivedPeriods.read(connection, 0).lastSequence();
+            return sequence == 0 ? 0 : AccountChange.positionAfter(sequence);
+        }
     }
 
     /** Returns the stored application messages in a range of sequence numbers. */
@@ -165,7 +181,7 @@ final class SessionDatabase implements AutoCloseable {
                 .forEach(write -> write.isStored().set(true));
     }
 
-    /** Deletes messages beyond the age limit or the per-session limit, and returns their number. */
+    /** Deletes messages beyond the age limit or the per-session limit, and returns for how many sessions it did. */
     int forget(final int maxMessages, final int maxDays) throws SQLException {
         try (Connection connection = pool.getConnection()) {
             return Sql.change(connection, FORGET, maxMessages, maxDays);

@@ -38,6 +38,9 @@ public final class Sessions implements AutoCloseable {
     private final Supplier<CompletableFuture<Long>> present;
     private final ThreadPoolExecutor executor;
 
+    /** A session, and the event position up to which reports cannot be replayed; 0 if all can. */
+    record Opened(SessionState state, long archivedPosition) {}
+
     /** Creates the store. The database need not be available yet; the clock times its outages. */
     public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
@@ -48,9 +51,9 @@ public final class Sessions implements AutoCloseable {
     }
 
     /** Creates a session or takes it over from any gateway. Non-persistent services always get a new one. */
-    CompletableFuture<SessionState> open(final SessionState.Key key) {
+    CompletableFuture<Opened> open(final SessionState.Key key) {
         if (!key.purpose().isPersistent()) {
-            return CompletableFuture.completedFuture(SessionState.NEW);
+            return CompletableFuture.completedFuture(new Opened(SessionState.NEW, 0));
         }
         return run(() -> {
             // The final sequence numbers of the client's previous connection may not be stored yet.
@@ -58,7 +61,9 @@ public final class Sessions implements AutoCloseable {
                 throw new SQLException("timed out waiting for the migration or for earlier writes");
             }
             final SessionState known = database.takeOver(key);
-            return known != null ? known : database.begin(key, presentPosition());
+            return known != null
+                    ? new Opened(known, database.archivedPosition())
+                    : new Opened(database.begin(key, presentPosition()), 0);
         });
     }
 
@@ -68,8 +73,14 @@ public final class Sessions implements AutoCloseable {
         return run(() -> database.messages(store.sessionId(), epoch, first, last));
     }
 
-    CompletableFuture<Boolean> isNoted(final SessionState.Key one, final String name, final String value) {
-        return run(() -> database.isNoted(one, name, value));
+    /** Returns the number of a session's last message that was deleted by the end of a read, or 0. */
+    CompletableFuture<Integer> lastExpiredAfter(final CompletableFuture<?> read, final SessionStore store) {
+        final int epoch = store.epoch();
+        return read.thenCompose(done -> run(() -> database.lastExpired(store.sessionId(), epoch)));
+    }
+
+    NanoClock clock() {
+        return clock;
     }
 
     OrderGate gateFor(final SessionStore store) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.fix.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quickfix.FieldNotFound;
@@ -22,5 +23,14 @@ class StandardMessagesTest {
 
         assertThat(reject.getChar(OrdStatus.FIELD)).isEqualTo(status);
         assertThat(reject.isSetField(Tags.ERROR_CODE)).isFalse();
+    }
+
+    @Test
+    void shouldGiveANoticeTheTextThatTheStandardRequires() {
+        final Message news = Notices.clusterBack();
+
+        StandardMessages.reduce(news);
+
+        assertThat(news.toString()).contains("\u000133=1\u000158=CLUSTER_BACK");
     }
 }

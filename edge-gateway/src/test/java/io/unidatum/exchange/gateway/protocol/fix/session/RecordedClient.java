@@ -4,7 +4,6 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -125,11 +124,6 @@ public final class RecordedClient implements FixClient {
 
     @Override
     public void note(final String name, final String value) {}
-
-    @Override
-    public CompletableFuture<Boolean> isNoted(final String name, final String value) {
-        return CompletableFuture.completedFuture(false);
-    }
 
     @Override
     public Caller prove(final String apiKey, final String signature) {

@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Maps client-assigned ids that the cluster does not store, such as the new ClOrdID of a replaced order, to order or
- * list ids. An alias is persisted with the session until the order closes. Confined to the connection's event loop.
+ * The ids under which a session reports its open orders or lists, where the cluster has others. They are stored with
+ * the session, together with the report that introduces them. Confined to the connection's event loop.
  */
-final class ClOrdIdAliases {
+final class ReportedIds {
     private final FixClient client;
     private final String kind;
     private final Map<String, Long> ids = new HashMap<>();
 
-    /** Restores the aliases from the session notes whose names start with {@code kind}. */
-    ClOrdIdAliases(final FixClient client, final String kind) {
+    /** Restores the ids from the session notes whose names start with {@code kind}. */
+    ReportedIds(final FixClient client, final String kind) {
         this.client = client;
         this.kind = kind;
         client.notes().forEach((note, name) -> {
@@ -24,12 +24,12 @@ final class ClOrdIdAliases {
         });
     }
 
-    /** Returns the order or list id for an alias, or null. */
+    /** Returns the order or list id for a reported id, or null. */
     Long find(final String name) {
         return ids.get(name);
     }
 
-    /** Returns the alias of an order or list, or null. */
+    /** Returns the reported id of an order or list, or null. */
     String of(final long id) {
         return client.notes().get(kind + id);
     }

@@ -1,0 +1,118 @@
+package io.unidatum.exchange.gateway.core.alias;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.gateway.core.orders.OrderRef;
+import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+
+/** The table of aliases, which all gateways share. Methods block. Thread safe. */
+final class AliasDatabase implements AutoCloseable {
+    /** A gateway's role may own no other schema than those of FIX and webhooks. */
+    private static final String SCHEMA = "fix";
+
+    private static final String UNDEFINED_TABLE = "42P01";
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final int ROWS_PER_DELETE = 10_000;
+    private static final int MAX_DELETES = 1_000;
+
+    private static final String WRITE = """
+            INSERT INTO fix.alias (account_id, kind, name, given_ns, order_id, client_order_id)
+            SELECT * FROM unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::text[])
+            ON CONFLICT (account_id, kind, name, given_ns)
+            DO UPDATE SET order_id = excluded.order_id, client_order_id = excluded.client_order_id""";
+
+    private static final String FIND = """
+            SELECT given_ns, order_id, client_order_id FROM fix.alias
+            WHERE account_id = ? AND kind = ? AND name = ? AND (order_id <> 0 OR client_order_id <> '')
+            ORDER BY given_ns DESC LIMIT ?""";
+
+    private static final String ARCHIVED_UNTIL =
+            "SELECT (extract(epoch FROM max(to_time)) * 1e9)::bigint FROM archive_periods WHERE state = 'archived'";
+
+    private static final String DELETE_ARCHIVED = """
+            DELETE FROM fix.alias WHERE ctid = ANY (ARRAY(
+              SELECT ctid FROM fix.alias a
+              WHERE given_ns < ? AND NOT EXISTS (SELECT FROM orders o WHERE o.order_id = a.order_id) LIMIT ?))""";
+
+    private final DataSource direct;
+    private final HikariDataSource pool;
+
+    AliasDatabase(final DataSource direct, final int connections) {
+        this.direct = direct;
+        this.pool = new PoolBuilder("aliases", direct, connections).build();
+    }
+
+    /** Stores aliases in one statement. Of several versions of an alias, the last one wins. */
+    void write(final List<Alias> versions) throws SQLException {
+        final Map<Alias, Alias> latest = new HashMap<>();
+        versions.forEach(alias -> latest.put(alias.naming(Alias.NO_ORDER), alias));
+        try {
+            upsert(latest.values());
+        } catch (final SQLException ex) {
+            if (!UNDEFINED_TABLE.equals(ex.getSQLState())) {
+                throw ex;
+            }
+            // A gateway without FIX ports has not created the tables.
+            Migrations.apply(direct, SCHEMA);
+            upsert(latest.values());
+        }
+    }
+
+    private void upsert(final Collection<Alias> aliases) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            Sql.change(
+                    connection,
+                    WRITE,
+                    aliases.stream().mapToLong(alias -> alias.key().account()).toArray(),
+                    aliases.stream().map(alias -> alias.key().kind().name()).toArray(String[]::new),
+                    aliases.stream().map(alias -> alias.key().name()).toArray(String[]::new),
+                    aliases.stream().mapToLong(Alias::givenNs).toArray(),
+                    aliases.stream().mapToLong(alias -> alias.order().orderId()).toArray(),
+                    aliases.stream().map(alias -> alias.order().clientOrderId()).toArray(String[]::new));
+        }
+    }
+
+    /** Returns the newest aliases of a name. There are none if the gateways have no table to store them in. */
+    List<Alias> find(final Alias.Key key) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            return Sql.list(
+                    connection,
+                    FIND,
+                    row -> new Alias(key, row.getLong(1), new OrderRef(row.getLong(2), row.getString(3))),
+                    key.account(),
+                    key.kind().name(),
+                    key.name(),
+                    RecentAliases.MAX_PER_NAME);
+        } catch (final SQLException ex) {
+            if (UNDEFINED_TABLE.equals(ex.getSQLState()) || INSUFFICIENT_PRIVILEGE.equals(ex.getSQLState())) {
+                return List.of();
+            }
+            throw ex;
+        }
+    }
+
+    /** Deletes the aliases of orders that an operator has archived. */
+    void deleteArchived() throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            final long untilNs = Sql.number(connection, ARCHIVED_UNTIL);
+            for (int i = 0; untilNs > 0 && i < MAX_DELETES; i++) {
+                if (Sql.change(connection, DELETE_ARCHIVED, untilNs, ROWS_PER_DELETE) < ROWS_PER_DELETE) {
+                    return;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

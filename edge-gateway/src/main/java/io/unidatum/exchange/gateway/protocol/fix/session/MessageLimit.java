@@ -1,0 +1,73 @@
+package io.unidatum.exchange.gateway.protocol.fix.session;
+
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
+import java.time.Duration;
+import org.agrona.concurrent.NanoClock;
+import quickfix.field.MsgType;
+
+/**
+ * The rate limit of a connection. Cancels have an allowance of their own. A client that exceeds the limit is logged
+ * out, but what it has sent by then is still read in sequence, because a gap would keep its cancels from executing.
+ * Confined to the connection's event loop.
+ */
+final class MessageLimit {
+    static final int PER_SECOND = 10_000;
+
+    private final Bucket messages;
+    private final Bucket cancels;
+    private int excessLeft = PER_SECOND;
+    private boolean isExceeded;
+
+    /** What to do with a message. */
+    enum Verdict {
+        PROCESS,
+        /** Count its sequence number, but reject it if it is a new request. */
+        REFUSE,
+        DROP
+    }
+
+    private record ClockMeter(NanoClock clock) implements TimeMeter {
+        @Override
+        public long currentTimeNanos() {
+            return clock.nanoTime();
+        }
+
+        @Override
+        public boolean isWallClockBased() {
+            return false;
+        }
+    }
+
+    MessageLimit(final NanoClock clock) {
+        this.messages = bucket(clock);
+        this.cancels = bucket(clock);
+    }
+
+    private static Bucket bucket(final NanoClock clock) {
+        return Bucket.builder()
+                .addLimit(limit -> limit.capacity(PER_SECOND).refillGreedy(PER_SECOND, Duration.ofSeconds(1)))
+                .withCustomTimePrecision(new ClockMeter(clock))
+                .build();
+    }
+
+    static boolean reducesRisk(final String type) {
+        return type.equals(MsgType.ORDER_CANCEL_REQUEST) || type.equals(MsgType.ORDER_MASS_CANCEL_REQUEST);
+    }
+
+    Verdict count(final String type) {
+        if (reducesRisk(type) && cancels.tryConsume(1) || !isExceeded && messages.tryConsume(1)) {
+            return Verdict.PROCESS;
+        }
+        isExceeded = true;
+        if (excessLeft == 0) {
+            return Verdict.DROP;
+        }
+        excessLeft--;
+        return reducesRisk(type) ? Verdict.PROCESS : Verdict.REFUSE;
+    }
+
+    boolean isExceeded() {
+        return isExceeded;
+    }
+}
