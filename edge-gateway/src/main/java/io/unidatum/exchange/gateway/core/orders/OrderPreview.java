@@ -53,7 +53,7 @@ final class OrderPreview {
         final ObjectNode json = Json.object()
                 .put("symbol", instrument.symbol())
                 .put("status", status(fill))
-                .put("waiting_for_trigger", waits)
+                .put("waiting_for_trigger", waits && !entersAuction())
                 .put("filled_quantity", Amounts.text(fill.quantity()))
                 .put(
                         "average_price",
@@ -96,6 +96,14 @@ final class OrderPreview {
                 ? instrument.status() == InstrumentStatus.OPEN
                 : OrderTypes.acceptsTriggeredOrders(instrument.status());
         return isLetIn && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
+    }
+
+    /** Whether a conditional order would trigger on arrival and enter the book of a running auction. */
+    private boolean entersAuction() {
+        return instrument.status() == InstrumentStatus.AUCTION
+                && view.encodingVersion() >= EncodingVersions.GROUPS
+                && order.timeInForce() != TimeInForce.FOK
+                && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
     }
 
     /**

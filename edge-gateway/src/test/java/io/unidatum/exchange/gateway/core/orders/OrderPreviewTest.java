@@ -101,6 +101,22 @@ class OrderPreviewTest {
                 .isEqualTo(market.place(FIRST_ACCOUNT, stop));
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, true", "11, false"})
+    void shouldSayWhetherAStopWaitsInAnAuction(final int encodingVersion, final boolean waits) {
+        final PreviewMarket market = new PreviewMarket(2);
+        market.switchOn(encodingVersion);
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY, SpecialTerms.NONE));
+        market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL, SpecialTerms.NONE));
+        market.become(InstrumentStatus.AUCTION);
+        final NewOrderRequest stop = plain(Side.SELL, OrderType.STOP, 0, SpecialTerms.NONE.withStopPrice(100 * ONE));
+
+        final JsonNode preview =
+                new OrderPreview(stop, market.test(FIRST_ACCOUNT, stop), market.view, FIRST_ACCOUNT).outcome();
+
+        assertThat(preview.get("waiting_for_trigger").asBoolean()).isEqualTo(waits);
+    }
+
     @Test
     void shouldNotTellWhatOthersHide() {
         final PreviewMarket market = new PreviewMarket(2);
