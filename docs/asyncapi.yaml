@@ -35,6 +35,7 @@ channels:
       LoggedOut: {$ref: "#/components/messages/LoggedOut"}
       Orderbook: {$ref: "#/components/messages/Orderbook"}
       Level3: {$ref: "#/components/messages/Level3"}
+      Level3Complete: {$ref: "#/components/messages/Level3Complete"}
       Trades: {$ref: "#/components/messages/Trades"}
       Ticker: {$ref: "#/components/messages/Ticker"}
       Candles: {$ref: "#/components/messages/Candles"}
@@ -73,6 +74,7 @@ operations:
       - {$ref: "#/channels/socket/messages/LoggedOut"}
       - {$ref: "#/channels/socket/messages/Orderbook"}
       - {$ref: "#/channels/socket/messages/Level3"}
+      - {$ref: "#/channels/socket/messages/Level3Complete"}
       - {$ref: "#/channels/socket/messages/Trades"}
       - {$ref: "#/channels/socket/messages/Ticker"}
       - {$ref: "#/channels/socket/messages/Candles"}
@@ -98,7 +100,7 @@ components:
             symbol: {type: string}
             symbols: {type: array, maxItems: 1000, items: {type: string}}
             depth: {type: integer, minimum: 1, maximum: 1000, default: 20}
-            encoding: {type: string, enum: [json, sbe], default: json, description: "sbe: orderbook, level3, trades and ticker come as binary messages of public-data.xml"}
+            encoding: {type: string, enum: [json, sbe], default: json, description: "sbe: orderbook, level3, level3_complete, trades and ticker come as binary messages of public-data.xml"}
             interval: {$ref: "./openapi.yaml#/components/schemas/Interval"}
             account: {type: string, description: "Development mode only: a test account"}
             from_sequence: {type: integer, format: int64, description: "Resume the account channel with the messages of this event"}
@@ -371,6 +373,40 @@ components:
             snapshot: {type: boolean}
             previous_sequence: {type: integer, format: int64, description: "In updates. If it is not your sequence, subscribe again"}
             checksum: {type: integer, format: int64, description: "Sum of the CRC-32 of all orders, as /docs/market-data defines it"}
+    Level3Complete:
+      summary: Every event of every order in the book; a snapshot adds all orders, in pages
+      payload:
+        schemaFormat: *openapi
+        schema:
+          type: object
+          required: [type, channel, snapshot, partial, sequence, checksum, symbol, events, status]
+          properties:
+            type: {type: string, enum: [level3_complete]}
+            channel: {type: string, enum: [level3_complete]}
+            snapshot: {type: boolean, description: Empty your book before you apply the events}
+            partial: {type: boolean, description: The snapshot continues in the next message}
+            previous_sequence: {type: integer, format: int64, description: "Unless snapshot is true. If it is not your sequence, subscribe again"}
+            sequence: {type: integer, format: int64}
+            checksum: {type: integer, format: int64, description: "Sum of the CRC-32 of all orders, as /docs/market-data defines it"}
+            symbol: {type: string}
+            events:
+              type: array
+              items:
+                type: object
+                required: [event, id, side, price, quantity, sequence, time]
+                properties:
+                  event: {type: string, enum: [add, change, trade, remove]}
+                  id: {type: string, description: The public id of the resting order}
+                  side: {type: string, enum: [buy, sell]}
+                  price: {type: string}
+                  quantity: {type: string, description: "Displayed after the event; 0 removes the order"}
+                  trade_id: {type: string}
+                  trade_price: {type: string}
+                  trade_quantity: {type: string}
+                  sequence: {type: integer, format: int64}
+                  time: {type: string}
+            status: {type: string}
+            time: {type: string, nullable: true}
     Trades:
       summary: Trades, oldest first; a snapshot has the latest 50
       payload:

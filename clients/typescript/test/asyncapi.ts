@@ -47,7 +47,7 @@ async function converse(): Promise<{ receive: Message[]; send: Message[] }> {
     socket.send(JSON.stringify(sent[id]));
     await hear((message) => message.id === id);
   };
-  const channels = ["orderbook", "level3", "trades", "ticker", "candles"];
+  const channels = ["orderbook", "level3", "level3_complete", "trades", "ticker", "candles"];
   await hear((message) => message.type === "welcome");
   await ask("ping");
   await ask("auth", { account: other.testAccount, cancel_on_disconnect: true, grace_ms: 0 });

@@ -11,8 +11,8 @@
   orders are collected for an auction (status AUCTION), and after one was interrupted, the best bid may be at or above the
   best ask.
 
-  OrderBook messages have a stream of their own, with heartbeats. Orders that are older than a publisher's start have
-  other public ids there than at other publishers, so a receiver follows one publisher at a time.
+  OrderBook messages have a stream of their own, with heartbeats. Before encoding version 11, orders that are older than
+a publisher's start have other public ids there than at other publishers, so a receiver follows one publisher at a time.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.unidatum.exchange.sbe.marketdata" id="3" version="2" semanticVersion="1.2"

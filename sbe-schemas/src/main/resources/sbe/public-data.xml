@@ -6,7 +6,7 @@
   Later versions may append fields to a block or to a group's entries, and add messages and enum values.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.publicdata" id="6" version="0" semanticVersion="1.0"
+                   package="io.unidatum.exchange.sbe.publicdata" id="6" version="1" semanticVersion="1.1"
                    description="Public market data" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -15,6 +15,13 @@
             <validValue name="LEVEL3" description="The book order by order">2</validValue>
             <validValue name="TRADES">3</validValue>
             <validValue name="TICKER">4</validValue>
+            <validValue name="LEVEL3_COMPLETE" sinceVersion="1" description="Every event of every order in the book">5</validValue>
+        </enum>
+        <enum name="OrderEventKind" encodingType="uint8" sinceVersion="1">
+            <validValue name="ADD" description="The order has joined the back of its price level">1</validValue>
+            <validValue name="CHANGE" description="It displays less, and keeps its place">2</validValue>
+            <validValue name="TRADE" description="It has traded, and has left the book if its quantity is 0">3</validValue>
+            <validValue name="REMOVE" description="It has left the book without a trade">4</validValue>
         </enum>
         <enum name="SubscriptionResult" encodingType="uint8">
             <validValue name="SUBSCRIBED" description="Follows the first snapshot">1</validValue>
@@ -44,7 +51,8 @@
         <field name="depth" id="4" type="uint16" description="SUBSCRIBED to ORDERBOOK: the depth that is served. 0 otherwise"/>
     </sbe:message>
     <sbe:message name="DataHeartbeat" id="4" description="Every second">
-        <field name="stale" id="1" type="BooleanType" description="TRUE: the gateway has had no market data for 3 s"/>
+        <field name="stale" id="1" type="BooleanType" description="TRUE: the gateway is behind the cluster, or you subscribe to
+            TICKER and its tickers have stopped"/>
     </sbe:message>
 
     <!-- 10 and above: data -->
@@ -99,5 +107,29 @@
         <field name="quoteVolume" id="15" type="int64"/>
         <field name="tradeCount" id="16" type="int64"/>
         <field name="status" id="17" type="InstrumentStatus"/>
+    </sbe:message>
+    <sbe:message name="OrderEvents" id="13" sinceVersion="1" description="LEVEL3_COMPLETE: an update, or a part of a snapshot">
+        <field name="symbol" id="1" type="symbolName"/>
+        <field name="instrumentId" id="2" type="uint32"/>
+        <field name="previousSequence" id="3" type="int64" description="The sequence of the message before; 0 if snapshot is TRUE"/>
+        <field name="sequence" id="4" type="int64"/>
+        <field name="time" id="5" type="int64" description="Of the last event; 0 if there was none"/>
+        <field name="checksum" id="6" type="uint32" description="Of the book after this message, as in Book"/>
+        <field name="snapshot" id="7" type="BooleanType" description="TRUE: empty the book before you apply the events"/>
+        <field name="partial" id="8" type="BooleanType" description="TRUE: the snapshot continues in the next message"/>
+        <field name="status" id="9" type="InstrumentStatus"/>
+        <group name="events" id="20" dimensionType="groupSizeEncoding" description="In the order in which they happened.
+            A snapshot adds the bids and then the asks, each best first">
+            <field name="sequence" id="21" type="int64" description="In a snapshot, that of the message"/>
+            <field name="time" id="22" type="int64" description="In a snapshot, that of the message"/>
+            <field name="id" id="23" type="int64" description="The order's public id"/>
+            <field name="price" id="24" type="int64" description="The order's price"/>
+            <field name="quantity" id="25" type="int64" description="Displayed after the event; 0: the order has left the book"/>
+            <field name="tradeId" id="26" type="uint64" description="0 unless the kind is TRADE, like the next two fields"/>
+            <field name="tradePrice" id="27" type="int64"/>
+            <field name="tradeQuantity" id="28" type="int64"/>
+            <field name="side" id="29" type="Side" description="The order's side"/>
+            <field name="kind" id="30" type="OrderEventKind"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

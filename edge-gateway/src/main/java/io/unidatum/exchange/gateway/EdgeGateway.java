@@ -10,11 +10,13 @@ import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.unidatum.exchange.gateway.core.history.CandleStreams;
 import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
+import io.unidatum.exchange.gateway.core.history.SnapshotTrades;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.FeedSubscriber;
+import io.unidatum.exchange.gateway.core.market.HubInbox;
+import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
-import io.unidatum.exchange.gateway.core.market.TradeShortcut;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealthMetrics;
@@ -65,6 +67,7 @@ public final class EdgeGateway implements AutoCloseable {
     private final FixPorts fix;
     private LongSupplier clusterSessionId;
     private Views views;
+    private MarketHub hub;
     private ClientChannels channels;
     private RestVerticle rest;
     private WebSocketVerticle webSocket;
@@ -148,7 +151,7 @@ public final class EdgeGateway implements AutoCloseable {
         views = Views.of(ctx, driver, client, vertx, parts);
         channels = new ClientChannels(ctx.connections, views.apiKeys()::firmOf, metrics);
         final Trading trading = Trading.of(ctx, client, views, new RoundTrips(metrics, tracing));
-        final MarketHub hub = new MarketHub();
+        final JournalFeed journalFeed = createMarketData();
         final ExchangeHistory history = new ExchangeHistory(
                 views.history(), views.readModel(), views.orders(), hub, this::onMarketLoop, ctx.limits.readWait);
         final Core core = new Core(
@@ -170,11 +173,12 @@ public final class EdgeGateway implements AutoCloseable {
         startBinary(vertx, core, views, trading, metrics);
         final ClientIdAliases aliases = parts.keep(new ClientIdAliases(core, aliasDatabase()));
         fix.open(vertx, parts, views, trading, core, aliases, webSocket::loop, channels);
-        startFeeds(driver, views, hub);
+        hub.listen(new SnapshotTrades(history, views.instruments(), this::onMarketLoop));
+        startFeeds(driver, journalFeed);
 
         final RestLoad load =
                 new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels, trading.backlog(), trading.admission());
-        final HealthMonitor monitor = startHealth(vertx, client, views, hub, load);
+        final HealthMonitor monitor = startHealth(vertx, client, views, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {
             views.history().refuseWhile(monitor::isLedgerHistoryLost);
@@ -304,20 +308,33 @@ public final class EdgeGateway implements AutoCloseable {
         return new SpotApiEndpoint(core, operations);
     }
 
-    private void startFeeds(final ClientDriver driver, final Views views, final MarketHub hub) {
-        views.feed().shortcut(new TradeShortcut(hub, this::onMarketLoop));
+    /** Creates the hub, and the feed that supplies it from the read model. */
+    private JournalFeed createMarketData() {
+        final ReadModel readModel = views.readModel();
+        final JournalFeed feed = new JournalFeed(
+                views.view(),
+                readModel::hasCaughtUp,
+                readModel::execute,
+                new HubInbox(messages -> hub.onMessages(messages), this::onMarketLoop),
+                System::nanoTime);
+        hub = new MarketHub(feed, () -> !readModel.hasCaughtUp() || readModel.lateness() != null);
+        views.view().books().listener(feed);
+        views.feed().marketData(feed);
+        return feed;
+    }
+
+    private void startFeeds(final ClientDriver driver, final JournalFeed journalFeed) {
         final AtomicReference<FeedSubscriber> subscriber = new AtomicReference<>();
         subscriber.set(new FeedSubscriber(
                 driver.aeronDirectoryName(),
                 ctx.neighbours.feeds,
                 ctx.neighbours.feedLocalHost,
-                hub::wantsOrders,
-                messages -> onMarketLoop(() -> take(hub, messages, subscriber.get()))));
+                messages -> onMarketLoop(() -> take(messages, subscriber.get()))));
         final AgentRunner runner = parts.keep(new AgentRunner(
                 driver.idle(),
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
-                new CompositeAgent(views.agent(), subscriber.get())));
+                new CompositeAgent(views.agent(), journalFeed, subscriber.get())));
         AgentRunner.startOnThread(runner, Daemons.named("gateway-feeds"));
     }
 
@@ -325,7 +342,7 @@ public final class EdgeGateway implements AutoCloseable {
         webSocket.loop().runOnContext(done -> task.run());
     }
 
-    private void take(final MarketHub hub, final List<FeedMessage> messages, final FeedSubscriber subscriber) {
+    private void take(final List<FeedMessage> messages, final FeedSubscriber subscriber) {
         try {
             hub.onMessages(messages);
         } finally {
@@ -334,11 +351,7 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     private HealthMonitor startHealth(
-            final Vertx vertx,
-            final ClusterClient client,
-            final Views views,
-            final MarketHub hub,
-            final RestLoad load) {
+            final Vertx vertx, final ClusterClient client, final Views views, final RestLoad load) {
         return parts.keep(HealthPolling.launch(
                         vertx,
                         ctx.members,

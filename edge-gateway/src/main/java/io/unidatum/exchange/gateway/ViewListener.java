@@ -9,7 +9,7 @@ import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
-import io.unidatum.exchange.gateway.core.market.TradeShortcut;
+import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.Instrument;
@@ -26,7 +26,7 @@ final class ViewListener extends AccountFeed {
     private final ConnectionDirectory connections;
     private final MinNotionalRule minNotional;
     private Consumer<ConnectionView> connectionSink = connection -> {};
-    private TradeShortcut shortcut;
+    private JournalFeed marketData;
 
     ViewListener(
             final InstrumentDirectory instruments,
@@ -47,14 +47,13 @@ final class ViewListener extends AccountFeed {
         connectionSink = consumer;
     }
 
-    /** Sets the listener for all trades. Call before the read model's thread starts. */
-    void shortcut(final TradeShortcut trades) {
-        shortcut = trades;
+    /** Sets the feed whose messages are handed on after each frame. Call before the read model's thread starts. */
+    void marketData(final JournalFeed feed) {
+        marketData = feed;
     }
 
     @Override
     public void onLoaded(final ExchangeView loaded) {
-        shortcut.restart();
         publishInstruments(loaded);
         loaded.instruments()
                 .forEach(instrument -> instruments.traded(instrument.instrumentId(), instrument.lastPrice()));
@@ -91,16 +90,13 @@ final class ViewListener extends AccountFeed {
     @Override
     public void onFill(final OrderView order, final FillView fill) {
         instruments.traded(order.instrumentId(), fill.price());
-        if (!fill.maker()) {
-            shortcut.onTrade(fill, view().instrument(fill.instrumentId()).instrumentSequence());
-        }
         super.onFill(order, fill);
     }
 
     @Override
     public void onFrameEnd(final long lastSequence) {
         minNotional.encodingVersion(view().encodingVersion());
-        shortcut.onFrameEnd();
+        marketData.onFrameEnd();
         super.onFrameEnd(lastSequence);
         // Run after the account listeners, so that a superseded session receives the event before it is closed.
         frameConnections.forEach(connectionSink);

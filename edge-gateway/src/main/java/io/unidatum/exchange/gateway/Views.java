@@ -20,11 +20,13 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * The gateway's read side: current state from the journal, and older data from PostgreSQL.
  *
+ * @param view may be used only on the agent's thread, once that has started.
  * @param minNotional enforces the minimum order value on behalf of older clusters.
  * @param history null if PostgreSQL is not configured.
  * @param feed account events for the private streams.
  */
 record Views(
+        ExchangeView view,
         ReadModelAgent agent,
         ReadModel readModel,
         InstrumentDirectory instruments,
@@ -50,11 +52,12 @@ record Views(
         final ViewListener feed = new ViewListener(instruments, apiKeys, connections, minNotional);
         final History history = history(ctx.neighbours, instruments, parts);
         final AtomicReference<OrderBackfiller> pastOrders = new AtomicReference<>();
+        final ExchangeView view = new ExchangeView(ctx.historyCacheBytes).listener(feed);
         final ReadModelAgent agent = new ReadModelAgent(
                 ctx.members,
                 driver.aeronDirectoryName(),
                 ctx.ownHost,
-                new ExchangeView(ctx.historyCacheBytes).listener(feed),
+                view,
                 EventLoops.of(vertx),
                 loaded -> {
                     feed.onLoaded(loaded);
@@ -68,6 +71,7 @@ record Views(
         connections.completeWhen(readModel::hasCaughtUp);
         pastOrders.set(new OrderBackfiller(readModel, history));
         return new Views(
+                view,
                 agent,
                 readModel,
                 instruments,

@@ -71,6 +71,7 @@ class PublicMarketDataTest {
     @BeforeEach
     void emptyTheBook() {
         cancelAll();
+        await().until(() -> levelsOverRest().isEmpty());
     }
 
     @Test
@@ -122,6 +123,32 @@ class PublicMarketDataTest {
             assertThat(new FollowedOrders(json, SYMBOL).orders())
                     .as("a new subscription")
                     .isEqualTo(orders);
+        }
+    }
+
+    @Test
+    void shouldNameEachEventOfAnOrderInTheCompleteFeed() {
+        try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
+            client.send("{\"type\":\"subscribe\",\"channel\":\"level3_complete\",\"symbol\":\"ETH27/USD\"}");
+            client.next("subscribed");
+            final String path =
+                    "/api/v1/orders/" + place(27008, "sell", "1", 2001, "").text("order_id");
+            rest.as(27008).put(path, "{\"quantity\":0.8}");
+            place(27009, "buy", "0.3", 2002, "");
+            rest.as(27008).delete(path);
+
+            final List<JsonNode> events = new ArrayList<>();
+            while (events.size() < 4) {
+                client.next("level3_complete").get("events").forEach(events::add);
+            }
+            assertThat(events)
+                    .extracting(event -> event.get("event").asText() + " "
+                            + event.get("quantity").asText() + " "
+                            + event.path("trade_quantity").asText("-"))
+                    .containsExactly("add 1 -", "change 0.8 -", "trade 0.5 0.3", "remove 0 -");
+            assertThat(events)
+                    .extracting(event -> event.get("id").asLong())
+                    .containsOnly(events.get(0).get("sequence").asLong());
         }
     }
 

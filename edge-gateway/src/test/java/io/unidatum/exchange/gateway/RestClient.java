@@ -93,7 +93,7 @@ final class RestClient {
         await("a ready gateway").untilAsserted(() -> {
             final Response health = get("/health");
             assertThat(health.status()).as("%s", health.json()).isEqualTo(200);
-            assertThat(get("/api/v1/market/best-prices").json().path("best_prices"))
+            assertThat(get("/api/v1/market/tickers").json().path("tickers"))
                     .hasSameSizeAs(get("/api/v1/market/symbols").json().get("symbols"));
         });
     }

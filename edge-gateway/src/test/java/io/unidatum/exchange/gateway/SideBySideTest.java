@@ -69,8 +69,6 @@ class SideBySideTest {
                 trade(rest, 1, 10);
                 second.close();
                 trade(rest, 11, 20);
-                second = publisher(secondPort);
-                awaitFollowed(second);
                 first.close();
                 trade(rest, 21, 30);
 
@@ -81,6 +79,11 @@ class SideBySideTest {
                         .extracting(FollowedOrders.Order::price)
                         .containsExactly(90_000L, 80_000L);
                 rest.as(34005).delete("/api/v1/orders?all=true");
+
+                second = publisher(secondPort);
+                await().untilAsserted(() -> assertThat(
+                                rest.get("/api/v1/market/DEC34-BTC34/ticker").text("last_quantity"))
+                        .isEqualTo("30"));
             }
         } finally {
             CloseHelper.closeAll(first, second);

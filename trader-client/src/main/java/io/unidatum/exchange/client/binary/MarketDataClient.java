@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.publicdata.BookDecoder;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.DataHeartbeatDecoder;
+import io.unidatum.exchange.sbe.publicdata.OrderEventsDecoder;
 import io.unidatum.exchange.sbe.publicdata.SubscribeEncoder;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionStatusDecoder;
@@ -37,6 +38,7 @@ public final class MarketDataClient implements AutoCloseable {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BookDecoder book = new BookDecoder();
+    private final OrderEventsDecoder orderEvents = new OrderEventsDecoder();
     private final TradesDecoder trades = new TradesDecoder();
     private final TickerDecoder ticker = new TickerDecoder();
     private final SubscriptionStatusDecoder status = new SubscriptionStatusDecoder();
@@ -161,6 +163,7 @@ public final class MarketDataClient implements AutoCloseable {
     private void onData(final DirectBuffer message) throws IOException {
         switch (header.templateId()) {
             case BookDecoder.TEMPLATE_ID -> onBook(book.wrapAndApplyHeader(message, 0, header));
+            case OrderEventsDecoder.TEMPLATE_ID -> onOrderEvents(orderEvents.wrapAndApplyHeader(message, 0, header));
             case TradesDecoder.TEMPLATE_ID -> listener.onTrades(trades.wrapAndApplyHeader(message, 0, header));
             case TickerDecoder.TEMPLATE_ID -> listener.onTicker(ticker.wrapAndApplyHeader(message, 0, header));
             case SubscriptionStatusDecoder.TEMPLATE_ID -> {
@@ -184,12 +187,27 @@ public final class MarketDataClient implements AutoCloseable {
     }
 
     private void onBook(final BookDecoder message) throws IOException {
-        final PublicBook kept = books.computeIfAbsent(
-                new Topic(message.channel(), message.symbol()),
-                topic -> new PublicBook(topic.symbol(), topic.channel()));
-        if (!kept.apply(message)) {
-            throw new IOException("the book of " + kept.symbol() + " has a gap or a wrong checksum");
-        }
+        final PublicBook kept = bookOf(message.channel(), message.symbol());
+        check(kept, kept.apply(message));
         listener.onBook(kept);
+    }
+
+    private void onOrderEvents(final OrderEventsDecoder message) throws IOException {
+        final PublicBook kept = bookOf(DataChannel.LEVEL3_COMPLETE, message.symbol());
+        check(kept, kept.apply(message));
+        listener.onOrderEvents(message.sbeRewind());
+        if (message.partial() != BooleanType.TRUE) {
+            listener.onBook(kept);
+        }
+    }
+
+    private PublicBook bookOf(final DataChannel channel, final String symbol) {
+        return books.computeIfAbsent(new Topic(channel, symbol), topic -> new PublicBook(symbol, channel));
+    }
+
+    private static void check(final PublicBook book, final boolean isIntact) throws IOException {
+        if (!isIntact) {
+            throw new IOException("the book of " + book.symbol() + " has a gap or a wrong checksum");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.client.binary;
 
+import io.unidatum.exchange.sbe.publicdata.OrderEventsDecoder;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionStatusDecoder;
 import io.unidatum.exchange.sbe.publicdata.TickerDecoder;
 import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
@@ -8,6 +9,12 @@ import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
 public interface MarketDataListener {
     /** Called when a book has changed and has passed its sequence and checksum checks. */
     default void onBook(final PublicBook book) {}
+
+    /**
+     * Delivers each message of {@code LEVEL3_COMPLETE} that has passed its checks. {@link #onBook} follows, unless the
+     * message is partial.
+     */
+    default void onOrderEvents(final OrderEventsDecoder events) {}
 
     /** Delivers trades. A snapshot, for example after a reconnect, may repeat trades; deduplicate by sequence. */
     default void onTrades(final TradesDecoder trades) {}

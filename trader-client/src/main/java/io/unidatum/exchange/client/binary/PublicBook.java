@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.publicdata.BookDecoder;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
+import io.unidatum.exchange.sbe.publicdata.OrderEventsDecoder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An order book that is maintained from {@code Book} messages. It holds either price levels or individual orders. Not
- * thread safe.
+ * An order book that is maintained from {@code Book} or {@code OrderEvents} messages. It holds either price levels or
+ * individual orders. Not thread safe.
  */
 public final class PublicBook {
     private static final Comparator<Entry> BY_PRICE = Comparator.comparingLong(Entry::price);
@@ -47,7 +48,7 @@ public final class PublicBook {
         return symbol;
     }
 
-    /** {@code ORDERBOOK} or {@code LEVEL3}. */
+    /** {@code ORDERBOOK}, {@code LEVEL3} or {@code LEVEL3_COMPLETE}. */
     public DataChannel channel() {
         return channel;
     }
@@ -74,22 +75,48 @@ public final class PublicBook {
 
     /** Applies a message. Returns false on a gap or checksum mismatch, which invalidates the book until a snapshot. */
     public boolean apply(final BookDecoder message) {
-        if (message.snapshot() == BooleanType.TRUE) {
-            bids.clear();
-            asks.clear();
-            checksum.reset();
-        } else if (message.previousSequence() != sequence) {
+        if (!begin(message.snapshot(), message.previousSequence())) {
             return false;
         }
         for (final BookDecoder.EntriesDecoder each : message.entries()) {
-            final Map<Entry, Entry> side = each.side() == Side.BUY ? bids : asks;
-            final Entry entry = new Entry(each.price(), each.quantity(), each.id());
-            final Entry before = entry.quantity() == 0 ? side.remove(entry) : side.put(entry, entry);
-            checksum.change(
-                    each.side(), entry.price(), entry.id(), before == null ? 0 : before.quantity(), entry.quantity());
+            set(each.side(), new Entry(each.price(), each.quantity(), each.id()));
         }
-        sequence = message.sequence();
-        status = message.status();
-        return checksum.value() == message.checksum();
+        return end(message.sequence(), message.status(), message.checksum());
+    }
+
+    /**
+     * Applies a message of the complete level 3 feed, with the same checks. The book is incomplete after a message that
+     * is marked as partial.
+     */
+    public boolean apply(final OrderEventsDecoder message) {
+        if (!begin(message.snapshot(), message.previousSequence())) {
+            return false;
+        }
+        for (final OrderEventsDecoder.EventsDecoder each : message.events()) {
+            set(each.side(), new Entry(each.price(), each.quantity(), each.id()));
+        }
+        return end(message.sequence(), message.status(), message.checksum());
+    }
+
+    private boolean begin(final BooleanType isSnapshot, final long previousSequence) {
+        if (isSnapshot != BooleanType.TRUE) {
+            return previousSequence == sequence;
+        }
+        bids.clear();
+        asks.clear();
+        checksum.reset();
+        return true;
+    }
+
+    private void set(final Side side, final Entry entry) {
+        final Map<Entry, Entry> entries = side == Side.BUY ? bids : asks;
+        final Entry before = entry.quantity() == 0 ? entries.remove(entry) : entries.put(entry, entry);
+        checksum.change(side, entry.price(), entry.id(), before == null ? 0 : before.quantity(), entry.quantity());
+    }
+
+    private boolean end(final long newSequence, final InstrumentStatus newStatus, final long expectedChecksum) {
+        sequence = newSequence;
+        status = newStatus;
+        return checksum.value() == expectedChecksum;
     }
 }

@@ -67,8 +67,8 @@ final class CandleStream {
         early.forEach(tail::add);
         early.clear();
         tail.changes();
-        final String snapshot = snapshot();
-        members.forEach(member -> member.begin(MarketMessage.of(snapshot)));
+        final MarketMessage snapshot = MarketMessage.of(snapshot());
+        members.forEach(member -> member.begin(snapshot));
         return true;
     }
 
@@ -88,8 +88,8 @@ final class CandleStream {
         tail.moveTo(timeNs);
         final List<Candle> changes = tail.changes();
         if (!changes.isEmpty()) {
-            final String text = text(changes, false);
-            members.forEach(member -> member.offer(MarketMessage.of(text)));
+            final MarketMessage update = MarketMessage.of(text(changes, false));
+            members.forEach(member -> member.offer(update));
         }
     }
 

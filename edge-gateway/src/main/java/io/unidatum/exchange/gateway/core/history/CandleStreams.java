@@ -78,7 +78,7 @@ public final class CandleStreams implements FeedListener {
             retryNs = System.nanoTime() + RETRY_NS;
             all().filter(stream -> !stream.isKnown()).forEach(this::read);
         }
-        if (!hub.status().isStale()) {
+        if (!hub.isStale(false)) {
             final long timeNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - GRACE_NS;
             all().forEach(stream -> stream.publish(timeNs));
         }
@@ -88,8 +88,8 @@ public final class CandleStreams implements FeedListener {
     public void on(final Market market, final FeedMessage message) {
         if (message instanceof FeedMessage.Trade trade) {
             of(trade.instrumentId()).values().forEach(stream -> stream.onTrade(trade));
-        } else if (message instanceof FeedMessage.MissingTrades missing) {
-            of(missing.instrumentId()).values().forEach(stream -> {
+        } else if (message instanceof FeedMessage.Restart restart) {
+            of(restart.instrumentId()).values().forEach(stream -> {
                 stream.onMissingTrades();
                 read(stream);
             });

@@ -41,7 +41,7 @@ final class TradeBackfiller {
             // Back off after a failure, so that a database outage does not slow down every request.
             return CompletableFuture.completedFuture(false);
         }
-        final History.Need need = new History.Need(hub.status().journalSequence(), TIMEOUT);
+        final History.Need need = new History.Need(hub.journalSequence(), TIMEOUT);
         return history.trades(instrument.instrumentId(), lastSequence, MarketHub.MAX_TRADES, need)
                 .thenApplyAsync(
                         trades -> {

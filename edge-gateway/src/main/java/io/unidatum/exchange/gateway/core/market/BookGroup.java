@@ -12,7 +12,6 @@ final class BookGroup {
     private FeedMessage.Levels bids;
     private FeedMessage.Levels asks;
     private long sequence;
-    private long extensions;
 
     BookGroup(final int depth, final MarketBook book) {
         this.depth = depth;
@@ -35,29 +34,20 @@ final class BookGroup {
 
     void publish(final Market market) {
         final MarketBook book = market.book();
-        final boolean hasEvents = book.sequence() != sequence;
-        if (!hasEvents && book.extensions() == extensions) {
+        if (book.sequence() == sequence) {
             return;
         }
-        extensions = book.extensions();
         final FeedMessage.Levels newBids = book.bids().top(depth);
         final FeedMessage.Levels newAsks = book.asks().top(depth);
         final FeedMessage.Levels bidChanges = book.bids().changes(bids, newBids);
         final FeedMessage.Levels askChanges = book.asks().changes(asks, newAsks);
-        if (!hasEvents && bidChanges.prices().length + askChanges.prices().length == 0) {
-            return;
-        }
         final SideChange bidSide = new SideChange(bids, newBids, bidChanges);
         final SideChange askSide = new SideChange(asks, newAsks, askChanges);
         final long before = sequence;
         bids = newBids;
         asks = newAsks;
         sequence = book.sequence();
-        if (!hasEvents) {
-            // A feed snapshot has added deeper levels at the same sequence. Updates must advance the sequence, so send
-            // subscribers a new snapshot instead.
-            members.forEach(Subscription::restart);
-        } else if (!members.isEmpty()) {
+        if (!members.isEmpty()) {
             final MarketMessage update = new MarketMessage(
                     () -> MarketJson.bookUpdate(
                             market, bidChanges, askChanges, before, BookChecksum.of(newBids, newAsks)),

@@ -1,23 +1,17 @@
 package io.unidatum.exchange.gateway.core.market;
 
-import io.unidatum.exchange.protocol.FeedLayout;
 import java.util.Arrays;
 import org.agrona.BitUtil;
 
 /**
- * The best levels on one side of an aggregated book. A deep book is held only down to a cut-off price, which is set by
- * a truncated snapshot or by the limit of {@link #CAPACITY} levels. Changes beyond the cut-off are ignored until a
- * snapshot extends it. Not thread safe.
+ * The best levels on one side of a book, as a {@link LevelTap} reports them. This small copy lets the hub's event loop
+ * serve subscribers and queries without waiting for the read model, which has the whole book. Not thread safe.
  */
 public final class BookSide {
-    /**
-     * The maximum number of levels held. It is twice the depth served to clients, so that deeper levels can replace
-     * those that are removed between snapshots.
-     */
-    static final int CAPACITY = 2 * FeedLayout.MAX_SNAPSHOT_LEVELS;
+    /** The number of levels held of a deeper book. */
+    static final int CAPACITY = 2 * MarketHub.MAX_LEVELS;
 
     private static final int INITIAL_CAPACITY = 16;
-    private static final long NOT_CUT = Long.MIN_VALUE;
 
     private final boolean bids;
 
@@ -30,44 +24,31 @@ public final class BookSide {
     private long[] sizes = new long[INITIAL_CAPACITY];
     private int levelCount;
 
-    /** The key of the cut-off. All levels with this key or a higher one are known. */
-    private long cut = NOT_CUT;
-
     BookSide(final boolean bids) {
         this.bids = bids;
     }
 
     /** Whether the book may have levels beyond those held here. */
     boolean isCut() {
-        return cut != NOT_CUT;
+        return levelCount == CAPACITY;
     }
 
     /** Replaces all levels by those of a snapshot. */
-    void reset(final FeedMessage.Levels snapshot, final boolean isTruncated) {
+    void reset(final FeedMessage.Levels snapshot) {
         levelCount = snapshot.prices().length;
         ensureCapacity(levelCount);
         for (int depth = 0; depth < levelCount; depth++) {
             keys[levelCount - 1 - depth] = signed(snapshot.prices()[depth]);
             sizes[levelCount - 1 - depth] = snapshot.quantities()[depth];
         }
-        cut = cutOf(snapshot, isTruncated);
-    }
-
-    /** Applies a snapshot of the current sequence if it reaches beyond the cut-off, and returns whether it does. */
-    boolean extend(final FeedMessage.Levels snapshot, final boolean isTruncated) {
-        final boolean isDeeper = cutOf(snapshot, isTruncated) < cut;
-        if (isDeeper) {
-            reset(snapshot, isTruncated);
-        }
-        return isDeeper;
     }
 
     void apply(final FeedMessage.Levels changes) {
         for (int i = 0; i < changes.prices().length; i++) {
-            final long key = signed(changes.prices()[i]);
-            if (key >= cut) {
-                set(key, changes.quantities()[i]);
-            }
+            set(signed(changes.prices()[i]), changes.quantities()[i]);
+        }
+        if (levelCount > CAPACITY) {
+            moveTail(levelCount - CAPACITY, 0);
         }
     }
 
@@ -142,10 +123,6 @@ public final class BookSide {
         moveTail(index, index + 1);
         keys[index] = key;
         sizes[index] = quantity;
-        if (levelCount > CAPACITY) {
-            moveTail(1, 0);
-            cut = keys[0];
-        }
     }
 
     private void moveTail(final int from, final int to) {
@@ -159,11 +136,6 @@ public final class BookSide {
             keys = Arrays.copyOf(keys, BitUtil.findNextPositivePowerOfTwo(count));
             sizes = Arrays.copyOf(sizes, keys.length);
         }
-    }
-
-    private long cutOf(final FeedMessage.Levels snapshot, final boolean isTruncated) {
-        final int count = snapshot.prices().length;
-        return isTruncated && count > 0 ? signed(snapshot.prices()[count - 1]) : NOT_CUT;
     }
 
     /** Converts a price to its key, or a key to its price. */

@@ -17,7 +17,9 @@ public enum Channel {
     /** An account's own orders, fills and balances. */
     ACCOUNT,
     /** The individual orders at the top of a book. */
-    LEVEL3;
+    LEVEL3,
+    /** Every event of every order in a book. */
+    LEVEL3_COMPLETE;
 
     /** The channel's name on the wire, in lower case. */
     public String text() {
@@ -29,6 +31,7 @@ public enum Channel {
         return switch (this) {
             case ORDERBOOK -> DataChannel.ORDERBOOK;
             case LEVEL3 -> DataChannel.LEVEL3;
+            case LEVEL3_COMPLETE -> DataChannel.LEVEL3_COMPLETE;
             case TRADES -> DataChannel.TRADES;
             case TICKER -> DataChannel.TICKER;
             default -> null;
@@ -48,6 +51,7 @@ public enum Channel {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "orderbook" -> ORDERBOOK;
             case "level3" -> LEVEL3;
+            case "level3_complete" -> LEVEL3_COMPLETE;
             case "trades" -> TRADES;
             case "ticker" -> TICKER;
             case "candles" -> CANDLES;

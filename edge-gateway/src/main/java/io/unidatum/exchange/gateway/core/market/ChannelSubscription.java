@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.core.market;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** A subscription to one channel of one market. */
-final class ChannelSubscription extends Subscription {
+class ChannelSubscription extends Subscription {
     private final Channel channel;
     private final Market market;
     private final int depth;

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -16,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the market data feed and passes on the messages of each poll as one batch. If the consumer falls behind,
- * polling pauses and later snapshots repair the resulting loss, so buffering is bounded.
+ * Polls the publishers' feed for tickers and heartbeats, and passes on those of each poll as one batch. If the consumer
+ * falls behind, polling pauses and later tickers repair the resulting loss, so buffering is bounded.
  */
 public final class FeedSubscriber implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(FeedSubscriber.class);
@@ -25,21 +24,13 @@ public final class FeedSubscriber implements Agent {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The order feed stays subscribed for this time after its last listener leaves, in case that client reconnects. */
-    private static final long ORDERS_LINGER_NS = TimeUnit.SECONDS.toNanos(10);
-
     private final String aeronDirectoryName;
     private final List<PublisherSubscription> lines = new ArrayList<>();
-    private final List<PublisherSubscription> orderLines = new ArrayList<>();
-    private final OrderFeedDecoder orderDecoder = new OrderFeedDecoder();
-    private final BooleanSupplier wantsOrders;
     private final FeedDecoder decoder = new FeedDecoder();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final Consumer<List<FeedMessage>> sink;
     private List<FeedMessage> batch = new ArrayList<>();
     private Aeron aeron;
-    private boolean receivesOrders;
-    private long ordersWantedNs;
     private long nowNs = System.nanoTime();
     private long nextAttemptNs = nowNs;
 
@@ -47,29 +38,22 @@ public final class FeedSubscriber implements Agent {
      * Creates a subscriber, which connects in its first duty cycle.
      *
      * @param feeds host:port of each publisher instance.
-     * @param wantsOrders whether there are level 3 subscribers; called on the polling thread.
      * @param sink receives each batch on the polling thread, and must call {@link #done} after processing it.
      */
     public FeedSubscriber(
             final String aeronDirectoryName,
             final List<String> feeds,
             final String localHost,
-            final BooleanSupplier wantsOrders,
             final Consumer<List<FeedMessage>> sink) {
-        this.wantsOrders = wantsOrders;
         this.sink = sink;
         this.aeronDirectoryName = aeronDirectoryName;
-        final FragmentAssembler assembler = new FragmentAssembler((buffer, offset, length, header) ->
-                decoder.decode(header.sessionId(), nowNs, buffer, offset, length, batch));
-        final FragmentAssembler orderAssembler = new FragmentAssembler((buffer, offset, length, header) ->
-                orderDecoder.decode(header.sessionId(), nowNs, buffer, offset, batch));
+        final FragmentAssembler assembler = new FragmentAssembler(
+                (buffer, offset, length, header) -> decoder.decode(buffer, offset, length, batch));
         for (final String feed : feeds) {
             final int colon = feed.lastIndexOf(':');
             final String channel = FeedLayout.subscriptionChannel(
                     feed.substring(0, colon), Integer.parseInt(feed.substring(colon + 1)), localHost);
-            lines.add(new PublisherSubscription(channel, FeedLayout.STREAM_ID, assembler, decoder::restart));
-            orderLines.add(
-                    new PublisherSubscription(channel, FeedLayout.ORDERS_STREAM_ID, orderAssembler, image -> {}));
+            lines.add(new PublisherSubscription(channel, assembler));
         }
     }
 
@@ -84,7 +68,6 @@ public final class FeedSubscriber implements Agent {
             for (int i = 0; i < lines.size(); i++) {
                 work += lines.get(i).poll(aeron, nowNs);
             }
-            work += pollOrders();
             if (!batch.isEmpty()) {
                 inFlight.incrementAndGet();
                 sink.accept(batch);
@@ -109,27 +92,6 @@ public final class FeedSubscriber implements Agent {
         return "market-data-feed";
     }
 
-    private int pollOrders() {
-        if (wantsOrders.getAsBoolean()) {
-            ordersWantedNs = nowNs;
-            receivesOrders = true;
-        } else if (receivesOrders && nowNs - ordersWantedNs > ORDERS_LINGER_NS) {
-            orderLines.forEach(line -> line.unsubscribe(aeron));
-            endOrders();
-        }
-        int work = 0;
-        for (int i = 0; receivesOrders && i < orderLines.size(); i++) {
-            work += orderLines.get(i).poll(aeron, nowNs);
-        }
-        return work;
-    }
-
-    private void endOrders() {
-        receivesOrders = false;
-        orderDecoder.reset();
-        batch.add(new FeedMessage.OrdersEnded());
-    }
-
     /** Connects if necessary. The media driver times out a client after a long pause, such as a suspended VM. */
     private boolean isConnected() {
         if (aeron != null && !aeron.isClosed()) {
@@ -139,9 +101,6 @@ public final class FeedSubscriber implements Agent {
             return false;
         }
         nextAttemptNs = nowNs + RETRY_NS;
-        if (receivesOrders) {
-            endOrders();
-        }
         try {
             aeron = Aeron.connect(new Aeron.Context()
                     .epochClock(ProcessClock.INSTANCE)
@@ -149,7 +108,6 @@ public final class FeedSubscriber implements Agent {
                     .useConductorAgentInvoker(true)
                     .errorHandler(ex -> LOGGER.warn("event=feed_client_error reason={}", ex.toString())));
             lines.forEach(PublisherSubscription::reset);
-            orderLines.forEach(PublisherSubscription::reset);
             return true;
         } catch (final RuntimeException ex) {
             LOGGER.warn("event=feed_subscribe_failed reason={}", ex.toString());

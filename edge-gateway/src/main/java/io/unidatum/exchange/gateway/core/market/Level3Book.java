@@ -22,7 +22,9 @@ final class Level3Book {
     private final Set<ChannelSubscription> members = new LinkedHashSet<>();
     private final EntryChecksum checksum = new EntryChecksum();
     private final Market market;
+    private final OrderSource source;
     private InstrumentStatus status;
+    private boolean isRequested;
     private MarketMessage snapshot;
     private boolean isKnown;
     private boolean isReplaced;
@@ -30,20 +32,26 @@ final class Level3Book {
     private long sequence;
     private long timeNs;
 
-    Level3Book(final Market market) {
+    Level3Book(final Market market, final OrderSource source) {
         this.market = market;
+        this.source = source;
     }
 
-    boolean isKnown() {
-        return isKnown;
+    void add(final ChannelSubscription member) {
+        members.add(member);
+        if (isKnown) {
+            member.restart();
+        } else if (!isRequested) {
+            isRequested = true;
+            source.start((int) market.instrumentId(), Channel.LEVEL3);
+        }
     }
 
-    Set<ChannelSubscription> members() {
-        return members;
+    void remove(final ChannelSubscription member) {
+        members.remove(member);
     }
 
-    /** Drops the book, which the feed no longer keeps up to date. */
-    void forget() {
+    private void forget() {
         orders.clear();
         checksum.reset();
         snapshot = null;
@@ -51,6 +59,16 @@ final class Level3Book {
     }
 
     void on(final FeedMessage.Orders message) {
+        if (!isKnown && !message.isSnapshot()) {
+            return;
+        }
+        isRequested = false;
+        if (members.isEmpty()) {
+            // The book is dropped only now, so that a client that subscribes again in the meantime is served at once.
+            forget();
+            source.stop(message.instrumentId(), Channel.LEVEL3);
+            return;
+        }
         if (message.isSnapshot()) {
             forget();
             isKnown = true;
@@ -60,7 +78,7 @@ final class Level3Book {
             final BookEntry before = order.quantity() == 0 ? orders.remove(order) : orders.put(order, order);
             checksum.change(
                     order.side(), order.price(), order.id(), before == null ? 0 : before.quantity(), order.quantity());
-            if (!isReplaced && !members.isEmpty()) {
+            if (!isReplaced) {
                 noteChange(order, before == null);
             }
         }

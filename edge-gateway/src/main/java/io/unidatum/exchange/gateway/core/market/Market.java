@@ -1,55 +1,45 @@
 package io.unidatum.exchange.gateway.core.market;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** The market data of one instrument, and its subscribers. Confined to the hub's event loop. */
 public final class Market {
-    static final int MAX_TRADES = MarketHub.MAX_TRADES;
 
-    private static final int SNAPSHOT_TRADES = 50;
     private static final long NOTHING = -1;
     private static final int MAX_EXACT_DEPTHS = 64;
     private static final int[] COMMON_DEPTHS = {1, 5, 10, 20, 50, 100, 200, 500, 1000};
 
     private final MarketBook book = new MarketBook();
-    private final Level3Book orders = new Level3Book(this);
-    private final ArrayDeque<FeedMessage.Trade> trades = new ArrayDeque<>();
+    private final TradeTape trades = new TradeTape();
     private final Map<Integer, BookGroup> groups = new HashMap<>();
     private final Set<ChannelSubscription> tradeMembers = new LinkedHashSet<>();
     private final Set<MarketFollower> followers = new LinkedHashSet<>();
     private final Set<ChannelSubscription> tickerMembers = new LinkedHashSet<>();
     private final Set<ChannelSubscription> pending = new LinkedHashSet<>();
     private final List<FeedMessage.Trade> newTrades = new ArrayList<>();
-    private final TradeMarks marks = new TradeMarks();
-    private final TradeDeduplicator deduplicator = new TradeDeduplicator();
     private final int instrumentId;
-    private final AtomicInteger orderListeners;
+    private final Level3Book orders;
+    private final CompleteFeed completeFeed;
     private String symbol = "";
     private FeedMessage.Ticker ticker;
     private boolean tickerChanged;
     private boolean tradesChanged;
-    private boolean pastKnown;
-    /** The id of the newest trade that came only from the database; 0 if none. */
-    private long lastPastId;
-
+    private boolean hasEarlierTrades;
+    private long lastPrice;
     private long missingAfter = NOTHING;
 
-    /** {@code orderListeners} counts the subscriptions to {@link Channel#LEVEL3} of all markets. */
-    Market(final int instrumentId, final AtomicInteger orderListeners) {
+    Market(final int instrumentId, final OrderSource source, final BacklogBudget budget) {
         this.instrumentId = instrumentId;
-        this.orderListeners = orderListeners;
+        this.orders = new Level3Book(this, source);
+        this.completeFeed = new CompleteFeed(this, source, budget);
     }
 
-    /** Sets the symbol. Feed messages for a market can arrive before the journal event that defines it. */
+    /** Sets the symbol, which the feeds' messages do not carry. */
     Market named(final String name) {
         symbol = name;
         return this;
@@ -59,8 +49,17 @@ public final class Market {
         return Integer.toUnsignedLong(instrumentId);
     }
 
-    Level3Book orders() {
-        return orders;
+    CompleteFeed completeFeed() {
+        return completeFeed;
+    }
+
+    TradeTape trades() {
+        return trades;
+    }
+
+    /** The price of the last trade; 0 if there has never been one. */
+    long lastPrice() {
+        return lastPrice;
     }
 
     String symbol() {
@@ -72,8 +71,14 @@ public final class Market {
         return book;
     }
 
-    boolean isKnown() {
+    /** Whether the book and the trades may be served. */
+    public boolean isKnown() {
         return book.isKnown();
+    }
+
+    /** Whether the ticker may be served. If the market traded before the gateway started, only a publisher knows it. */
+    public boolean hasTicker() {
+        return book.isKnown() && (ticker != null || !hasEarlierTrades);
     }
 
     /** Returns the 24-hour ticker. Until the publisher sends one, it is derived from the book. */
@@ -102,76 +107,49 @@ public final class Market {
                 book.status());
     }
 
-    void on(final FeedMessage message) {
-        if (message instanceof FeedMessage.Book snapshot) {
-            book.on(snapshot);
-        } else if (message instanceof FeedMessage.Update update) {
+    /** Applies a message. {@code journalSequence} is the global sequence of the latest {@link FeedMessage.Progress}. */
+    void on(final FeedMessage message, final long journalSequence) {
+        if (message instanceof FeedMessage.Update update) {
             book.on(update);
+        } else if (message instanceof FeedMessage.Trade trade) {
+            onTrade(trade, journalSequence);
         } else if (message instanceof FeedMessage.Orders changed) {
             orders.on(changed);
-        } else if (message instanceof FeedMessage.Trade trade) {
-            // The backfill from the database may already have added this trade.
-            if (trades.isEmpty() || trade.sequence() > trades.getLast().sequence()) {
-                trades.addLast(trade);
-                marks.onTrade(trade.sequence());
-            }
-            if (trades.size() > MAX_TRADES) {
-                marks.onRemoved(trades.removeFirst().sequence());
-            }
-            lastPastId = Math.min(lastPastId, trade.tradeId() - 1);
-            tradesChanged = true;
-            if (deduplicator.isNew(trade)) {
-                newTrades.add(trade);
-            }
-        } else if (message instanceof FeedMessage.MissingTrades missing) {
-            // The trades before the gap must reach subscribers first. Afterwards, REST reads them from the database.
-            publishTrades();
-            trades.clear();
-            marks.clear();
-            pastKnown = false;
-            missingAfter = deduplicator.isPublished(missing.before()) ? missingAfter : missing.after();
+        } else if (message instanceof FeedMessage.OrderEvents events) {
+            completeFeed.on(events);
+        } else if (message instanceof FeedMessage.AllOrders all) {
+            completeFeed.on(all);
+        } else if (message instanceof FeedMessage.Book snapshot) {
+            book.on(snapshot);
+        } else if (message instanceof FeedMessage.Restart restart) {
+            onRestart(restart, journalSequence);
         } else if (message instanceof FeedMessage.Ticker now) {
             ticker = now;
             tickerChanged = true;
         }
     }
 
-    /** Applies an early trade to the trades channel only. All other state stays in step with the feed. */
-    void on(final TradeShortcut.Early early) {
-        if (deduplicator.isNext(early)) {
-            newTrades.add(early.trade());
+    private void onTrade(final FeedMessage.Trade trade, final long journalSequence) {
+        trades.add(trade, journalSequence);
+        lastPrice = trade.price();
+        tradesChanged = true;
+        newTrades.add(trade);
+        if (newTrades.size() == MarketHub.MAX_TRADES) {
+            // This bounds the size of a message, and lets followers see each trade before it leaves the tape.
+            publishTrades();
         }
     }
 
-    void onHeartbeat(final long journalSequence) {
-        marks.onHeartbeat(journalSequence);
-    }
-
-    RecentTrades recentTrades() {
-        return new RecentTrades(List.copyOf(trades), marks.completeFrom());
-    }
-
-    /**
-     * Returns the instrument sequence up to which trades must be backfilled, or 0 if the last {@code count} need no
-     * backfill.
-     */
-    long lastUnknownTrade(final int count) {
-        if (pastKnown || !book.isKnown() || trades.size() >= count) {
-            return 0;
+    private void onRestart(final FeedMessage.Restart restart, final long journalSequence) {
+        // The trades before the gap must reach subscribers first. Afterwards, REST reads them from the database.
+        publishTrades();
+        trades.on(restart, journalSequence);
+        lastPrice = restart.lastPrice();
+        if (!book.isKnown()) {
+            hasEarlierTrades = lastPrice != 0;
+        } else if (missingAfter == NOTHING) {
+            missingAfter = book.sequence();
         }
-        return trades.isEmpty() ? book.sequence() : trades.getFirst().sequence() - 1;
-    }
-
-    /** Prepends older trades, given newest first. */
-    void addPast(final List<FeedMessage.Trade> past) {
-        for (final FeedMessage.Trade trade : past) {
-            if (trades.size() < MAX_TRADES
-                    && (trades.isEmpty() || trade.sequence() < trades.getFirst().sequence())) {
-                trades.addFirst(trade);
-                lastPastId = Math.max(lastPastId, trade.tradeId());
-            }
-        }
-        pastKnown = true;
     }
 
     /** Publishes the changes since the previous call. */
@@ -188,6 +166,7 @@ public final class Market {
             }
         }
         orders.publish();
+        completeFeed.publish();
         if (book.isKnown() && !pending.isEmpty()) {
             final List<ChannelSubscription> waiting = List.copyOf(pending);
             pending.clear();
@@ -218,13 +197,11 @@ public final class Market {
      * Adds a subscription. It receives a snapshot, the confirmation and then updates, as soon as the book is available.
      */
     void add(final ChannelSubscription subscription) {
-        if (subscription.channel() == Channel.LEVEL3) {
-            orderListeners.incrementAndGet();
-            orders.members().add(subscription);
-            if (orders.isKnown()) {
-                subscription.restart();
-            }
-        } else if (book.isKnown()) {
+        if (subscription instanceof CompleteSubscription complete) {
+            completeFeed.add(complete);
+        } else if (subscription.channel() == Channel.LEVEL3) {
+            orders.add(subscription);
+        } else if (subscription.channel() == Channel.TICKER ? hasTicker() : book.isKnown()) {
             members(subscription).add(subscription);
             subscription.restart();
         } else {
@@ -239,9 +216,10 @@ public final class Market {
             if (group != null && group.members().remove(subscription) && group.isEmpty()) {
                 groups.remove(subscription.depth());
             }
-        } else if (orders.members().remove(subscription)) {
-            orderListeners.decrementAndGet();
+        } else if (subscription instanceof CompleteSubscription complete) {
+            completeFeed.remove(complete);
         } else {
+            orders.remove(subscription);
             tradeMembers.remove(subscription);
             tickerMembers.remove(subscription);
         }
@@ -272,39 +250,20 @@ public final class Market {
             case LEVEL3 -> orders.snapshot();
             case TRADES ->
                 new MarketMessage(
-                        () -> MarketJson.trades(this, publishedTrades(SNAPSHOT_TRADES), true),
-                        () -> MarketSbe.trades(this, publishedTrades(SNAPSHOT_TRADES), true, NOTHING));
+                        () -> MarketJson.trades(this, latestTrades(MarketHub.SNAPSHOT_TRADES), true),
+                        () -> MarketSbe.trades(this, latestTrades(MarketHub.SNAPSHOT_TRADES), true, NOTHING));
             default -> tickerMessage(true);
         };
     }
 
     /** The latest trades that are known, oldest first. */
     public List<FeedMessage.Trade> latestTrades(final int count) {
-        return trades.stream().skip(Math.max(0, trades.size() - count)).toList();
+        return trades.latest(count);
     }
 
-    /** Returns the latest trades, including those received only through the shortcut so far. */
-    List<FeedMessage.Trade> publishedTrades(final int count) {
-        final List<FeedMessage.Trade> all = Stream.concat(
-                        trades.stream(),
-                        deduplicator.aheadOf(
-                                trades.isEmpty() ? 0 : trades.getLast().sequence()))
-                .toList();
-        return all.subList(Math.max(0, all.size() - count), all.size());
-    }
-
-    /** Returns the retained trades after a trade id, oldest first. Id 0 selects those received from the feed. */
+    /** Returns the retained trades after a trade id, oldest first. Id 0 selects those that have arrived live. */
     public List<FeedMessage.Trade> tradesAfter(final long tradeId) {
-        final long last = tradeId == 0 ? lastPastId : tradeId;
-        final ArrayDeque<FeedMessage.Trade> found = new ArrayDeque<>();
-        for (final Iterator<FeedMessage.Trade> latest = trades.descendingIterator(); latest.hasNext(); ) {
-            final FeedMessage.Trade trade = latest.next();
-            if (trade.tradeId() <= last) {
-                break;
-            }
-            found.addFirst(trade);
-        }
-        return List.copyOf(found);
+        return trades.after(tradeId);
     }
 
     /**

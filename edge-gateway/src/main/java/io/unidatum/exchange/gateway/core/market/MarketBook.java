@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The aggregated order book of one market, built from the feed. Confined to the hub's event loop. */
+/** The best price levels of one market's book. Confined to the hub's event loop. */
 public final class MarketBook {
     private final BookSide bids = new BookSide(true);
     private final BookSide asks = new BookSide(false);
@@ -12,7 +12,6 @@ public final class MarketBook {
     private boolean isKnown;
     private long sequence;
     private long timeNs;
-    private long extensions;
     private InstrumentStatus status = InstrumentStatus.OPEN;
 
     MarketBook() {}
@@ -33,14 +32,6 @@ public final class MarketBook {
 
     public BookSide asks() {
         return asks;
-    }
-
-    /**
-     * Returns the number of times that a snapshot has extended a truncated book. This can add levels without changing
-     * the sequence.
-     */
-    long extensions() {
-        return extensions;
     }
 
     long timeNs() {
@@ -71,25 +62,18 @@ public final class MarketBook {
     }
 
     /**
-     * Applies a snapshot. After a feed gap, it is turned into level changes. That is impossible if the old or the new
-     * book is cut off, so clients then see a gap in the sequences.
+     * Applies a snapshot, which follows a reload or a large command. It is turned into level changes unless the old
+     * or the new book is cut off, in which case clients see a gap in the sequences.
      */
     void on(final FeedMessage.Book book) {
-        if (isKnown && book.sequence() == sequence) {
-            final boolean hasMoreBids = bids.extend(book.bids(), book.truncated());
-            final boolean hasMoreAsks = asks.extend(book.asks(), book.truncated());
-            if (hasMoreBids || hasMoreAsks) {
-                extensions++;
-            }
-            return;
-        }
-        if (!isKnown || book.truncated() || bids.isCut() || asks.isCut()) {
+        final int depth = Math.max(book.bids().prices().length, book.asks().prices().length);
+        if (!isKnown || depth == BookSide.CAPACITY || bids.isCut() || asks.isCut()) {
             changes.forEach(collected -> collected.restart(book.sequence() + 1));
         } else {
             changes.forEach(collected -> collected.add(bids.changesTo(book.bids()), asks.changesTo(book.asks())));
         }
-        bids.reset(book.bids(), book.truncated());
-        asks.reset(book.asks(), book.truncated());
+        bids.reset(book.bids());
+        asks.reset(book.asks());
         isKnown = true;
         advance(book.sequence(), book.timeNs(), book.status());
     }

@@ -10,62 +10,63 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
- * Holds the market data of all instruments. Changes are published once per batch of feed messages, so updates are
- * conflated under load. Confined to one event loop, except for {@link #status()}, {@link #wantsOrders()} and
- * {@code wantsTrades()}.
+ * Holds the market data of all instruments. Books and trades come from the gateway's own journal, and tickers from the
+ * publishers. Changes are published once per batch of messages, so updates are conflated under load. Confined to one
+ * event loop, unless a method states otherwise.
  */
 public final class MarketHub {
     public static final int MAX_TRADES = 1_000;
+    public static final int SNAPSHOT_TRADES = 50;
+    public static final int MAX_LEVELS = 1_000;
 
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
-    public static final int MAX_LEVELS = 1_000;
 
     private final Map<Integer, Market> markets = new HashMap<>();
     private final Set<Market> changed = new LinkedHashSet<>();
     private final List<FeedListener> listeners = new ArrayList<>();
-    private final AtomicInteger orderListeners = new AtomicInteger();
+    private final BacklogBudget backlogs = new BacklogBudget();
+    private final OrderSource orders;
+    private final BooleanSupplier isJournalLate;
     private volatile Status status = new Status(0, 0, 0);
-    private volatile boolean wantsTrades;
+    private volatile long journalSequence;
 
     /**
-     * The status of the feed.
+     * The status of the publishers' feed.
      *
-     * @param lastMessageNs when the last message came, on the clock of {@link System#nanoTime()}; 0 for never.
+     * @param lastMessageNs when the last heartbeat came, on the clock of {@link System#nanoTime()}; 0 for never.
      * @param journalSequence last journal event that the feed reflects.
+     * @param books the number of books that the hub knows.
      */
     public record Status(long lastMessageNs, long journalSequence, int books) {
-        /** Whether the feed has been silent for longer than a healthy feed can be. */
+        /** Whether the feed has been silent for longer than a healthy feed can be, so that tickers are out of date. */
         public boolean isStale() {
             return lastMessageNs == 0 || System.nanoTime() - lastMessageNs > STALE_NS;
         }
     }
 
-    /** Returns the feed's current status. May be called from any thread. */
+    /** {@code isJournalLate} tells any thread whether the read model is, or may be, behind the cluster. */
+    public MarketHub(final OrderSource orders, final BooleanSupplier isJournalLate) {
+        this.orders = orders;
+        this.isJournalLate = isJournalLate;
+    }
+
+    /** Returns the status of the publishers' feed. May be called from any thread. */
     public Status status() {
         return status;
     }
 
-    /** Whether there are level 3 subscribers. May be called from any thread. */
-    public boolean wantsOrders() {
-        return orderListeners.get() > 0;
+    /** Whether books and trades, or optionally tickers, may be out of date. May be called from any thread. */
+    public boolean isStale(final boolean withTickers) {
+        return isJournalLate.getAsBoolean() || withTickers && status.isStale();
     }
 
-    /** Whether there has ever been a subscription to trades. May be called from any thread. */
-    boolean wantsTrades() {
-        return wantsTrades;
-    }
-
-    void onEarlyTrades(final List<TradeShortcut.Early> trades) {
-        for (final TradeShortcut.Early early : trades) {
-            final Market market = market(early.trade().instrumentId());
-            market.on(early);
-            changed.add(market);
-        }
-        changed.forEach(Market::publish);
-        changed.clear();
+    /** A global sequence that covers all events in the books and trades. May be called from any thread. */
+    public long journalSequence() {
+        return journalSequence;
     }
 
     /** Adds a listener for all markets. Call before the first message, or on the event loop. */
@@ -73,38 +74,34 @@ public final class MarketHub {
         listeners.add(listener);
     }
 
-    /** Applies a batch of feed messages and publishes the changes. */
+    /** Applies a batch of messages and publishes the changes. */
     public void onMessages(final List<FeedMessage> messages) {
-        long journalSequence = status.journalSequence();
-        int books = status.books();
         for (final FeedMessage message : messages) {
-            if (message instanceof FeedMessage.Heartbeat heartbeat) {
-                // Ignore heartbeats from a publisher that lags behind another.
-                if (heartbeat.journalSequence() >= journalSequence) {
-                    journalSequence = heartbeat.journalSequence();
-                    for (final Market market : markets.values()) {
-                        market.onHeartbeat(journalSequence);
-                    }
-                }
-                continue;
-            }
-            if (message instanceof FeedMessage.OrdersEnded) {
-                markets.values().forEach(market -> market.orders().forget());
-                continue;
-            }
-            final Market market = market(message.instrumentId());
-            if (message instanceof FeedMessage.Book && !market.isKnown()) {
-                books++;
-            }
-            market.on(message);
-            changed.add(market);
-            for (int i = 0; i < listeners.size(); i++) {
-                listeners.get(i).on(market, message);
+            if (message instanceof FeedMessage.Progress progress) {
+                journalSequence = progress.journalSequence();
+            } else if (message instanceof FeedMessage.Heartbeat heartbeat) {
+                // One publisher may lag behind another.
+                final long reflected = Math.max(heartbeat.journalSequence(), status.journalSequence());
+                status = new Status(System.nanoTime(), reflected, status.books());
+            } else {
+                apply(message);
             }
         }
         changed.forEach(Market::publish);
         changed.clear();
-        status = new Status(System.nanoTime(), journalSequence, books);
+        listeners.forEach(FeedListener::onBatchEnd);
+    }
+
+    private void apply(final FeedMessage message) {
+        final Market market = market(message.instrumentId());
+        if (message instanceof FeedMessage.Book && !market.isKnown()) {
+            status = new Status(status.lastMessageNs(), status.journalSequence(), status.books() + 1);
+        }
+        market.on(message, journalSequence);
+        changed.add(market);
+        for (int i = 0; i < listeners.size(); i++) {
+            listeners.get(i).on(market, message);
+        }
     }
 
     /**
@@ -119,9 +116,9 @@ public final class MarketHub {
             final int depth,
             final JsonNode id) {
         final Market market = market(instrument);
-        final ChannelSubscription subscription =
-                new ChannelSubscription(listener, channel, market, market.servedDepth(depth), id);
-        wantsTrades |= channel == Channel.TRADES;
+        final ChannelSubscription subscription = channel == Channel.LEVEL3_COMPLETE
+                ? new CompleteSubscription(listener, market, id)
+                : new ChannelSubscription(listener, channel, market, market.servedDepth(depth), id);
         market.add(subscription);
         return subscription;
     }
@@ -129,12 +126,12 @@ public final class MarketHub {
     /**
      * Returns a market's recent trades, for merging with older ones from the database.
      *
-     * @return the latest trades; none while the feed is silent, since newer ones may be missing then.
+     * @return the latest trades; none while the gateway is behind, since newer ones may be missing then.
      */
     public RecentTrades recentTrades(final Instrument instrument) {
-        return status.isStale()
+        return isStale(false)
                 ? new RecentTrades(List.of(), RecentTrades.UNKNOWN)
-                : market(instrument).recentTrades();
+                : market(instrument).trades().recent();
     }
 
     /**
@@ -143,23 +140,31 @@ public final class MarketHub {
      * @return the instrument sequence up to which trades may be missing, or 0 if none are.
      */
     public long lastUnknownTrade(final Instrument instrument, final int count) {
-        return market(instrument).lastUnknownTrade(count);
+        final Market market = market(instrument);
+        return market.isKnown()
+                ? market.trades().lastUnknown(count, market.book().sequence())
+                : 0;
     }
 
     /** Adds older trades, newest first. The list must hold all of them, or as many as a market retains. */
     public void addPastTrades(final Instrument instrument, final List<FeedMessage.Trade> trades) {
-        market(instrument).addPast(trades);
+        market(instrument).trades().addPast(trades);
     }
 
     /** Returns a market, creating an empty one if necessary. */
     public Market market(final int instrumentId) {
-        return markets.computeIfAbsent(instrumentId, id -> new Market(id, orderListeners));
+        return markets.computeIfAbsent(instrumentId, id -> new Market(id, orders, backlogs));
     }
 
     /** Returns a market, or fails with 503 if its book has not been received yet. */
     public Market require(final Instrument instrument) {
+        return require(instrument, Market::isKnown);
+    }
+
+    /** Returns a market, or fails with 503 if it does not have the data that is needed. */
+    Market require(final Instrument instrument, final Predicate<Market> hasData) {
         final Market market = market(instrument);
-        if (!market.isKnown()) {
+        if (!hasData.test(market)) {
             throw ApiError.unavailable("MARKET_DATA_UNAVAILABLE", "no market data yet: try again in a moment");
         }
         return market;

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
+import java.util.Locale;
 
 /** Renders market data as JSON for REST and WebSocket. Stateless. */
 public final class MarketJson {
@@ -61,6 +62,34 @@ public final class MarketJson {
                     .add(Long.toString(order.id()));
         }
         return Json.text(json.put("status", Instrument.name(change.status())).put("time", time(change.timeNs())));
+    }
+
+    static String orderEvents(final Market market, final OrderUpdate update) {
+        final ObjectNode json =
+                message(Channel.LEVEL3_COMPLETE, update.isSnapshot()).put("partial", update.isPartial());
+        if (!update.isSnapshot()) {
+            json.put("previous_sequence", update.previousSequence());
+        }
+        json.put("sequence", update.sequence())
+                .put("checksum", update.checksum())
+                .put("symbol", market.symbol());
+        final ArrayNode events = json.putArray("events");
+        update.events().forEach(event -> orderEvent(event, events.addObject()));
+        return Json.text(json.put("status", Instrument.name(update.status())).put("time", time(update.timeNs())));
+    }
+
+    private static void orderEvent(final OrderEvent event, final ObjectNode json) {
+        json.put("event", event.action().name().toLowerCase(Locale.ROOT))
+                .put("id", Long.toString(event.id()))
+                .put("side", event.side() == Side.BUY ? "buy" : "sell")
+                .put("price", Amounts.text(event.price()))
+                .put("quantity", Amounts.text(event.quantity()));
+        if (event.trade() != null) {
+            json.put("trade_id", Long.toUnsignedString(event.trade().tradeId()))
+                    .put("trade_price", Amounts.text(event.trade().price()))
+                    .put("trade_quantity", Amounts.text(event.trade().quantity()));
+        }
+        json.put("sequence", event.sequence()).put("time", Times.text(event.timeNs()));
     }
 
     static String trades(final Market market, final List<FeedMessage.Trade> trades, final boolean snapshot) {

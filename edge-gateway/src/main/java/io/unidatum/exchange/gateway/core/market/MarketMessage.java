@@ -1,6 +1,8 @@
 package io.unidatum.exchange.gateway.core.market;
 
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A message shared by listeners. Each encoding is built lazily and cached, so the message must be sent before its
@@ -11,6 +13,8 @@ public final class MarketMessage {
     private final Supplier<byte[]> toSbe;
     private String json;
     private byte[] sbe;
+    private byte[] framedJson;
+    private byte[] framedSbe;
 
     MarketMessage(final Supplier<String> toJson, final Supplier<byte[]> toSbe) {
         this.toJson = toJson;
@@ -27,6 +31,22 @@ public final class MarketMessage {
             json = toJson.get();
         }
         return json;
+    }
+
+    /** The JSON within a transport's framing, which must be the same for all listeners. It must not be changed. */
+    public byte[] json(final Function<String, byte[]> framing) {
+        if (framedJson == null) {
+            framedJson = framing.apply(json == null ? toJson.get() : json);
+        }
+        return framedJson;
+    }
+
+    /** As {@link #json(Function)}, for the SBE frame. */
+    public byte[] sbe(final UnaryOperator<byte[]> framing) {
+        if (framedSbe == null) {
+            framedSbe = framing.apply(sbe());
+        }
+        return framedSbe;
     }
 
     /** The whole frame, which must not be changed. */

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Builds the REST responses for market data. Confined to the hub's event loop. */
 public final class MarketResponses {
@@ -24,7 +25,7 @@ public final class MarketResponses {
         MarketJson.book(
                 market, market.book().bids().top(depth), market.book().asks().top(depth), json);
         json.put("sequence", market.book().sequence());
-        return mark(json);
+        return mark(json, false);
     }
 
     /** Renders the latest trades, newest first. */
@@ -32,32 +33,35 @@ public final class MarketResponses {
         final Market market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
         final ArrayNode list = json.putArray("trades");
-        market.publishedTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
+        market.latestTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
         json.put("sequence", market.book().sequence());
-        return mark(json);
+        return mark(json, false);
     }
 
     /** Renders the 24-hour ticker. */
     public ObjectNode ticker(final Instrument instrument) {
-        return mark(MarketJson.ticker(hub.require(instrument), Json.object()));
+        return mark(MarketJson.ticker(hub.require(instrument, Market::hasTicker), Json.object()), true);
     }
 
     /** Renders the tickers of several markets, omitting those without data. */
     public ArrayNode tickers(final List<Instrument> instruments) {
-        return known(instruments, market -> MarketJson.ticker(market, Json.object()));
+        return known(instruments, Market::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
     }
 
     /** Renders the best bid and ask of several markets, omitting those without data. */
     public ArrayNode bestPrices(final List<Instrument> instruments) {
-        return known(instruments, MarketJson::bestPrices);
+        return known(instruments, Market::isKnown, market -> mark(MarketJson.bestPrices(market), false));
     }
 
-    private ArrayNode known(final List<Instrument> instruments, final Function<Market, ObjectNode> toJson) {
+    private ArrayNode known(
+            final List<Instrument> instruments,
+            final Predicate<Market> hasData,
+            final Function<Market, ObjectNode> toJson) {
         final ArrayNode list = Json.array();
         for (final Instrument instrument : instruments) {
             final Market market = hub.market(instrument);
-            if (market.isKnown()) {
-                list.add(mark(toJson.apply(market)));
+            if (hasData.test(market)) {
+                list.add(toJson.apply(market));
             }
         }
         return list;
@@ -74,18 +78,18 @@ public final class MarketResponses {
                     IndicativeAuction.of(
                             market.book().bids().top(MarketHub.MAX_LEVELS),
                             market.book().asks().top(MarketHub.MAX_LEVELS),
-                            market.ticker().lastPrice()),
+                            market.lastPrice()),
                     json);
         } else {
             json.putNull("indicative_price").putNull("indicative_volume").putNull("surplus");
         }
         json.put("time", MarketJson.time(market.book().timeNs()));
         json.put("sequence", market.book().sequence());
-        return mark(json);
+        return mark(json, false);
     }
 
-    private ObjectNode mark(final ObjectNode json) {
-        if (hub.status().isStale()) {
+    private ObjectNode mark(final ObjectNode json, final boolean isTicker) {
+        if (hub.isStale(isTicker)) {
             json.put("stale", true);
         }
         return json;

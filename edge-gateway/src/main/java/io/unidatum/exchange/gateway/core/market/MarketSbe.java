@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.market;
 
+import io.unidatum.exchange.client.market.OrderAction;
 import io.unidatum.exchange.protocol.EntryChecksum;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -7,6 +8,8 @@ import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.publicdata.BookEncoder;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.DataHeartbeatEncoder;
+import io.unidatum.exchange.sbe.publicdata.OrderEventKind;
+import io.unidatum.exchange.sbe.publicdata.OrderEventsEncoder;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionStatusEncoder;
 import io.unidatum.exchange.sbe.publicdata.TickerEncoder;
@@ -85,6 +88,46 @@ public final class MarketSbe {
                     .side(entry.side());
         }
         return frame(book);
+    }
+
+    static byte[] orderEvents(final Market market, final OrderUpdate update) {
+        final OrderEventsEncoder message = new OrderEventsEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
+                .symbol(market.symbol())
+                .instrumentId(market.instrumentId())
+                .previousSequence(update.isSnapshot() ? 0 : update.previousSequence())
+                .sequence(update.sequence())
+                .time(update.timeNs())
+                .checksum(update.checksum())
+                .snapshot(flag(update.isSnapshot()))
+                .partial(flag(update.isPartial()))
+                .status(update.status());
+        final OrderEventsEncoder.EventsEncoder events =
+                message.eventsCount(update.events().size());
+        for (final OrderEvent event : update.events()) {
+            final FeedMessage.Trade trade = event.trade();
+            events.next()
+                    .sequence(event.sequence())
+                    .time(event.timeNs())
+                    .id(event.id())
+                    .price(event.price())
+                    .quantity(event.quantity())
+                    .tradeId(trade == null ? 0 : trade.tradeId())
+                    .tradePrice(trade == null ? 0 : trade.price())
+                    .tradeQuantity(trade == null ? 0 : trade.quantity())
+                    .side(event.side())
+                    .kind(kind(event.action()));
+        }
+        return frame(message);
+    }
+
+    private static OrderEventKind kind(final OrderAction action) {
+        return switch (action) {
+            case ADD -> OrderEventKind.ADD;
+            case CHANGE -> OrderEventKind.CHANGE;
+            case TRADE -> OrderEventKind.TRADE;
+            case REMOVE -> OrderEventKind.REMOVE;
+        };
     }
 
     static byte[] trades(

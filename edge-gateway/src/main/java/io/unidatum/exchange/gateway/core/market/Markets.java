@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Gives any thread access to the market hub by running queries on its event loop. */
 public record Markets(MarketHub hub, Executor loop) {
@@ -15,20 +16,22 @@ public record Markets(MarketHub hub, Executor loop) {
         return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
-    /** Queries several markets, omitting those without a book. Fails with 503 if none has one. */
+    /** Queries several markets, omitting those that lack the data. Fails with 503 if all do. */
     public <T> CompletableFuture<List<T>> queryAll(
-            final List<Instrument> instruments, final BiFunction<Instrument, Market, T> query) {
+            final List<Instrument> instruments,
+            final Predicate<Market> hasData,
+            final BiFunction<Instrument, Market, T> query) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     final List<T> responses = new ArrayList<>();
                     for (final Instrument instrument : instruments) {
                         final Market market = hub.market(instrument.instrumentId());
-                        if (market.book().isKnown()) {
+                        if (hasData.test(market)) {
                             responses.add(query.apply(instrument, market));
                         }
                     }
                     if (responses.isEmpty() && !instruments.isEmpty()) {
-                        hub.require(instruments.get(0));
+                        hub.require(instruments.get(0), hasData);
                     }
                     return responses;
                 },

@@ -7,7 +7,6 @@ import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.protocol.FeedLayout;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A receiver that falls far behind gets no more data from Aeron, not even heartbeats, and later gets a new image
  * without the publisher noticing. This class therefore resubscribes after a long silence or a repeated image, because
- * publishers immediately send books and recent trades to a new receiver.
+ * publishers immediately send all tickers to a new receiver.
  *
  * <p>Subscribing fails while the publisher's name does not resolve. It is asynchronous and retried, so that the other
  * publishers are polled meanwhile. Not thread safe.
@@ -30,8 +29,6 @@ final class PublisherSubscription {
 
     private final String channel;
     private final FragmentAssembler assembler;
-    private final int streamId;
-    private final IntConsumer onRestart;
     private Subscription subscription;
     private long registrationId = Aeron.NULL_VALUE;
     private boolean hasFailed;
@@ -43,13 +40,9 @@ final class PublisherSubscription {
     private long lastPollNs;
     private long silentSinceNs;
 
-    /** {@code onRestart} receives the session id of each new image. */
-    PublisherSubscription(
-            final String channel, final int streamId, final FragmentAssembler assembler, final IntConsumer onRestart) {
+    PublisherSubscription(final String channel, final FragmentAssembler assembler) {
         this.channel = channel;
         this.assembler = assembler;
-        this.streamId = streamId;
-        this.onRestart = onRestart;
     }
 
     /** Forgets a subscription that is closed, or whose client is. */
@@ -60,7 +53,7 @@ final class PublisherSubscription {
         mustRenew = false;
     }
 
-    void unsubscribe(final Aeron aeron) {
+    private void unsubscribe(final Aeron aeron) {
         if (subscription == null && registrationId != Aeron.NULL_VALUE) {
             // Collect a response that has already arrived: a failed registration cannot be removed.
             subscribe(aeron, System.nanoTime());
@@ -102,7 +95,8 @@ final class PublisherSubscription {
         }
         try {
             if (registrationId == Aeron.NULL_VALUE) {
-                registrationId = aeron.asyncAddSubscription(channel, streamId, this::onImage, this::onImageGone);
+                registrationId =
+                        aeron.asyncAddSubscription(channel, FeedLayout.STREAM_ID, this::onImage, this::onImageGone);
                 return 1;
             }
             subscription = aeron.getSubscription(registrationId);
@@ -127,7 +121,6 @@ final class PublisherSubscription {
         hasReceived = false;
         session = image.sessionId();
         silentSinceNs = System.nanoTime();
-        onRestart.accept(session);
     }
 
     private void onImageGone(final Image image) {

@@ -10,6 +10,6 @@ import java.util.List;
  * @param completeFrom the journal sequence after which the list has every trade, or {@link #UNKNOWN}.
  */
 public record RecentTrades(List<FeedMessage.Trade> trades, long completeFrom) {
-    /** The value of {@code completeFrom} while the feed is silent, has been interrupted or has only just started. */
+    /** The value of {@code completeFrom} while the gateway is behind the journal, or has not yet caught up. */
     public static final long UNKNOWN = -1;
 }

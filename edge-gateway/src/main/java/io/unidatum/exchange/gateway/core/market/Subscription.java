@@ -35,9 +35,18 @@ public abstract class Subscription {
     /** Sends the snapshot, followed on the first call by the confirmation. */
     public final void begin(final MarketMessage snapshot) {
         listener.send(snapshot);
-        servedNs = System.nanoTime();
         active = true;
         behind = false;
+        onSnapshotSent();
+    }
+
+    final MarketListener listener() {
+        return listener;
+    }
+
+    /** Confirms the subscription after its first snapshot. */
+    final void onSnapshotSent() {
+        servedNs = System.nanoTime();
         if (!confirmed) {
             confirmed = true;
             listener.confirm(confirmation());
@@ -71,10 +80,15 @@ public abstract class Subscription {
     /** Sends a snapshot if updates were dropped and the listener is writable again. */
     public final void catchUp() {
         if (active && behind && listener.isWritable()) {
-            final MarketMessage snapshot = snapshot();
-            if (snapshot != null) {
-                begin(snapshot);
-            }
+            sendMissed();
+        }
+    }
+
+    /** Makes up for the updates that were not sent. It is called until {@link #begin} has been called. */
+    void sendMissed() {
+        final MarketMessage snapshot = snapshot();
+        if (snapshot != null) {
+            begin(snapshot);
         }
     }
 }

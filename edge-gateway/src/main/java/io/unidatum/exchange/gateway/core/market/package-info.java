@@ -1,7 +1,8 @@
 /**
- * Market data: received from the md-publisher's feed, kept as books, trades and tickers, and encoded for clients. Start
+ * Market data: books and trades from the read model, tickers from the publishers, and encodings for clients. Start
  * with {@link io.unidatum.exchange.gateway.core.market.MarketHub}.
  *
- * <p>The feed is read on the feeds' thread; everything else here is confined to one event loop.
+ * <p>{@link io.unidatum.exchange.gateway.core.market.JournalFeed} with its taps, and the subscriber of the publishers'
+ * feed, run on the read model's thread. Everything else here is confined to one event loop.
  */
 package io.unidatum.exchange.gateway.core.market;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import io.netty.buffer.Unpooled;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
@@ -12,7 +13,7 @@ import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
 import io.unidatum.exchange.sbe.session.LogoutReason;
-import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -73,7 +74,9 @@ final class MarketDataSession implements MarketListener {
         subscriptions.entrySet().removeIf(entry -> giveUp(entry.getKey(), entry.getValue(), nowNs));
         if (isWritable()) {
             writableNs = nowNs;
-            write(MarketSbe.heartbeat(hub.status().isStale()));
+            final boolean hasTickers =
+                    subscriptions.keySet().stream().anyMatch(key -> key.channel() == DataChannel.TICKER);
+            write(MarketSbe.heartbeat(hub.isStale(hasTickers)));
         }
         if (!subscriptions.isEmpty()) {
             subscribedNs = nowNs;
@@ -146,7 +149,7 @@ final class MarketDataSession implements MarketListener {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);
         ClientChannel.of(socket)
-                .track(socket.write(Buffer.buffer(frame)), frame.length)
+                .track(socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(frame))), frame.length)
                 .onComplete(done -> {
                     if (done.failed()) {
                         onClosed();

@@ -1,17 +1,20 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.core.net.impl.VertxHandler;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
@@ -142,6 +145,19 @@ public final class ClientChannel {
             write.onComplete(done -> buffers.add(-bytes));
         }
         return write;
+    }
+
+    /**
+     * Writes bytes that other connections may share, and charges them to the buffer budget meanwhile. They pass through
+     * Vert.x's queue, which keeps them in order with its own writes, but not through its encoders.
+     */
+    void write(final byte[] bytes) {
+        final VertxHandler<?> handler = channel.pipeline().get(VertxHandler.class);
+        if (handler != null) {
+            final Promise<Void> written = Promise.promise();
+            handler.getConnection().writeToChannel(Unpooled.wrappedBuffer(bytes), written);
+            track(written.future(), bytes.length);
+        }
     }
 
     /**

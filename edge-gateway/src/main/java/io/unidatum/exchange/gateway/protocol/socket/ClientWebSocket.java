@@ -125,10 +125,10 @@ public class ClientWebSocket {
         }
     }
 
-    /** Sends a binary message, regardless of the backlog. */
-    public final void sendBinary(final byte[] bytes) {
+    /** Sends whole messages that {@link WebSocketFrames} has encoded, regardless of the backlog. */
+    public void sendFrames(final byte[] frames) {
         if (isOpen()) {
-            channel.track(socket.writeBinaryMessage(Buffer.buffer(bytes)), bytes.length);
+            channel.write(frames);
         }
     }
 

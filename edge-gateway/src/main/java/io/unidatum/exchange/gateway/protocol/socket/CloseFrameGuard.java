@@ -1,10 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.net.impl.VertxHandler;
@@ -30,8 +32,9 @@ public final class CloseFrameGuard extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void write(final ChannelHandlerContext context, final Object message, final ChannelPromise promise) {
-        if (isCloseSent && message instanceof WebSocketFrame frame) {
-            frame.release();
+        if (isCloseSent
+                && (message instanceof WebSocketFrame || message instanceof ByteBuf frames && frames.isReadable())) {
+            ReferenceCountUtil.release(message);
             promise.trySuccess();
             return;
         }

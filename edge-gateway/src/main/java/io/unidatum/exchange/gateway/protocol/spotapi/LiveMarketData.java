@@ -10,6 +10,7 @@ import io.unidatum.exchange.gateway.core.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Spot API queries for books and tickers. Thread safe. */
 record LiveMarketData(Core core) {
@@ -28,28 +29,30 @@ record LiveMarketData(Core core) {
         if (type != null && !type.equals("FULL") && !type.equals("MINI")) {
             throw ApiError.badRequest("INVALID_PARAMETER", "type must be FULL or MINI");
         }
-        return each(request, (instrument, market) -> MarketJson.day(instrument, market, !"MINI".equals(type)));
+        return each(
+                request,
+                Market::hasTicker,
+                (instrument, market) -> MarketJson.day(instrument, market, !"MINI".equals(type)));
     }
 
     CompletableFuture<JsonNode> price(final Request request) {
-        return each(request, MarketJson::price);
+        return each(request, Market::hasTicker, MarketJson::price);
     }
 
     CompletableFuture<JsonNode> best(final Request request) {
-        return each(request, MarketJson::best);
+        return each(request, Market::isKnown, MarketJson::best);
     }
 
     /** Returns a single object for {@code symbol}, and otherwise an array for {@code symbols} or for all markets. */
     private CompletableFuture<JsonNode> each(
-            final Request request, final BiFunction<Instrument, Market, ObjectNode> query) {
+            final Request request,
+            final Predicate<Market> hasData,
+            final BiFunction<Instrument, Market, ObjectNode> query) {
         final boolean isOne = request.parameters().has("symbol");
         final List<Instrument> named = request.parameters().markets(core.instruments());
         request.parameters().rejectUnknown();
-        if (isOne) {
-            return core.markets().query(named.get(0), market -> query.apply(named.get(0), market));
-        }
         return core.markets()
-                .queryAll(named == null ? core.instruments().all() : named, query)
-                .thenApply(responses -> Json.array().addAll(responses));
+                .queryAll(named == null ? core.instruments().all() : named, hasData, query)
+                .thenApply(responses -> isOne ? responses.get(0) : Json.array().addAll(responses));
     }
 }

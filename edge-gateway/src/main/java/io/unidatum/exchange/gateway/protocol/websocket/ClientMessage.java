@@ -140,7 +140,8 @@ record ClientMessage(
         final List<String> names = texts(json, "channel", "channels");
         if (names.isEmpty()) {
             throw ApiError.badRequest(
-                    "MISSING_CHANNEL", "channel is missing: orderbook, level3, trades, ticker, candles or account");
+                    "MISSING_CHANNEL",
+                    "channel is missing: orderbook, level3, level3_complete, trades, ticker, candles or account");
         }
         final List<Channel> channels = new ArrayList<>();
         for (final String name : names) {

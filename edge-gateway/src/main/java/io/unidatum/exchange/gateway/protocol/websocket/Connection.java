@@ -15,6 +15,7 @@ import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.Subscription;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
+import io.unidatum.exchange.gateway.protocol.socket.WebSocketFrames;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
 
     @Override
     public void send(final MarketMessage message) {
-        send(message.json());
+        sendFrames(message.json(WebSocketFrames::text));
     }
 
     /** Returns a listener that sends this client market data in SBE. Confirmations remain JSON, like requests. */
@@ -150,7 +151,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
 
             @Override
             public void send(final MarketMessage message) {
-                sendBinary(message.sbe());
+                sendFrames(message.sbe(WebSocketFrames::binary));
             }
 
             @Override

@@ -77,7 +77,7 @@ public final class Subscriptions {
 
     void onMessage(final Connection connection, final ClientMessage message) {
         switch (message.kind()) {
-            case PING -> connection.send(pong(message));
+            case PING -> connection.send(pong(connection, message));
             case HEARTBEAT ->
                 connection.send(response("heartbeat", message.id()).put("time", Times.now()));
             case AUTH -> authenticate(connection, message);
@@ -88,9 +88,11 @@ public final class Subscriptions {
         }
     }
 
-    private ObjectNode pong(final ClientMessage message) {
+    private ObjectNode pong(final Connection connection, final ClientMessage message) {
         final ObjectNode json = response("pong", message.id()).put("time", Times.now());
-        return hub.status().isStale() ? json.put("stale", true) : json;
+        final boolean hasTickers =
+                connection.subscriptions().keySet().stream().anyMatch(key -> key.channel() == Channel.TICKER);
+        return hub.isStale(hasTickers) ? json.put("stale", true) : json;
     }
 
     void onClosed(final Connection connection) {

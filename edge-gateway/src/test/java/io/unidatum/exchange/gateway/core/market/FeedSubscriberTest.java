@@ -11,9 +11,9 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.TestNames;
 import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
-import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
+import io.unidatum.exchange.sbe.marketdata.TickerEncoder;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class FeedSubscriberTest {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final List<FeedMessage> received = new ArrayList<>();
     private FeedSubscriber subscriber;
-    private long lastTrade;
+    private long sequence;
 
     @Test
     void shouldSubscribeAgainAfterItStoodStillForLong() {
@@ -41,22 +41,21 @@ class FeedSubscriberTest {
                 Publication feed =
                         aeron.addPublication(FeedLayout.publicationChannel("127.0.0.1", PORT), FeedLayout.STREAM_ID)) {
             subscriber = new FeedSubscriber(
-                    reading.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", () -> false, messages -> {
+                    reading.aeronDirectoryName(), List.of("127.0.0.1:" + PORT), "127.0.0.1", messages -> {
                         received.addAll(messages);
                         subscriber.done();
                     });
-            awaitATrade(feed);
+            awaitATicker(feed);
 
             final long pauseEndNs = System.nanoTime() + 2 * LIVENESS_NS;
             await().pollDelay(Duration.ofNanos(2 * LIVENESS_NS)).until(() -> System.nanoTime() - pauseEndNs >= 0);
 
             received.clear();
-            final long before = lastTrade;
-            awaitATrade(feed);
-            assertThat(received.get(0)).isInstanceOfSatisfying(FeedMessage.MissingTrades.class, missing -> {
-                assertThat(missing.after()).isLessThanOrEqualTo(before);
-                assertThat(missing.before()).isGreaterThan(before);
-            });
+            final long before = sequence;
+            awaitATicker(feed);
+            assertThat(received.get(0))
+                    .isInstanceOfSatisfying(FeedMessage.Ticker.class, ticker -> assertThat(ticker.sequence())
+                            .isGreaterThan(before));
             subscriber.onClose();
         }
     }
@@ -71,18 +70,16 @@ class FeedSubscriberTest {
                 MediaDriver reading = names.launchDriver();
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(publishing.aeronDirectoryName()))) {
             final List<String> feeds = List.of(TestNames.PEER + ":" + (port + 1), "127.0.0.1:" + port);
-            subscriber = new FeedSubscriber(reading.aeronDirectoryName(), feeds, "127.0.0.1", () -> true, messages -> {
+            subscriber = new FeedSubscriber(reading.aeronDirectoryName(), feeds, "127.0.0.1", messages -> {
                 received.addAll(messages);
                 subscriber.done();
             });
-            awaitATrade(aeron.addPublication(present, FeedLayout.STREAM_ID));
-            awaitSubscriber(aeron.addPublication(present, FeedLayout.ORDERS_STREAM_ID));
+            awaitATicker(aeron.addPublication(present, FeedLayout.STREAM_ID));
             assertThat(names.failures()).isPositive();
 
             names.addPeer();
 
             awaitSubscriber(aeron.addPublication(absent, FeedLayout.STREAM_ID));
-            awaitSubscriber(aeron.addPublication(absent, FeedLayout.ORDERS_STREAM_ID));
             subscriber.onClose();
         }
     }
@@ -94,24 +91,20 @@ class FeedSubscriberTest {
         });
     }
 
-    private void awaitATrade(final Publication feed) {
+    private void awaitATicker(final Publication feed) {
         await().pollInterval(Duration.ofMillis(10)).until(() -> {
-            feed.offer(buffer, 0, trade());
+            feed.offer(buffer, 0, ticker());
             subscriber.doWork();
-            return received.stream().anyMatch(FeedMessage.Trade.class::isInstance);
+            return received.stream().anyMatch(FeedMessage.Ticker.class::isInstance);
         });
     }
 
-    private int trade() {
-        final TradeReportEncoder encoder =
-                new TradeReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        lastTrade++;
-        encoder.instrumentId(1)
-                .instrumentSequence(lastTrade)
-                .tradeId(lastTrade)
-                .price(1)
-                .quantity(1);
-        encoder.takerSide(Side.BUY).time(1);
-        return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+    private int ticker() {
+        return new TickerEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .instrumentId(1)
+                .instrumentSequence(++sequence)
+                .status(InstrumentStatus.OPEN)
+                .limit();
     }
 }

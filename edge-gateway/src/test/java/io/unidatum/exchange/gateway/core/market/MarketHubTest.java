@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class MarketHubTest {
     private static final Instrument DEC_USD = new Instrument(
             1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0, Instrument.CollarRules.NONE);
 
-    private final MarketHub hub = new MarketHub();
+    private final MarketHub hub = TestHubs.withoutOrders();
     private final MarketResponses answers = new MarketResponses(hub);
     private final TreeMap<Long, Long> bids = new TreeMap<>(Comparator.reverseOrder());
     private final TreeMap<Long, Long> asks = new TreeMap<>();
@@ -138,7 +138,7 @@ class MarketHubTest {
         final JsonNode trades = answers.trades(DEC_USD, 3).get("trades");
         assertThat(trades).hasSize(3);
         assertThat(trades.get(0).get("trade_id").asText()).isEqualTo("1200");
-        assertThat(answers.trades(DEC_USD, 2_000).get("trades")).hasSize(Market.MAX_TRADES);
+        assertThat(answers.trades(DEC_USD, 2_000).get("trades")).hasSize(MarketHub.MAX_TRADES);
     }
 
     @Test
@@ -164,7 +164,7 @@ class MarketHubTest {
         final Client reader = new Client(0);
         hub.onMessages(List.of(snapshot(), trade(95), trade(98)));
         hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
-        hub.onMessages(List.of(new FeedMessage.MissingTrades(1, 100, 110), trade(110), trade(111)));
+        hub.onMessages(List.of(new FeedMessage.Restart(1, ONE, List.of()), trade(110), trade(111)));
 
         assertThat(reader.last.get("missing_after").asLong()).isEqualTo(100);
         assertThat(reader.last.get("trades").findValuesAsText("trade_id")).containsExactly("110", "111");
@@ -175,113 +175,54 @@ class MarketHubTest {
     }
 
     @Test
-    void shouldTellEachTradeOnceAndInOrderWhicheverWayItComesFirst() {
-        final Random random = new Random(7);
-        final Client reader = new Client(0);
-        hub.onMessages(List.of(snapshot()));
-        hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
-        final List<Long> heard = new ArrayList<>();
-        int toldEarly = 0;
-        long fed = 0;
-        long read = 0;
-
-        while (fed < 2_000) {
-            final int before = reader.messages;
-            if (random.nextBoolean()) {
-                hub.onMessages(List.of(trade(++fed)));
-            } else if (++read % 7 != 0) {
-                // A busy hub misses some of the early trades.
-                hub.onEarlyTrades(List.of(new TradeShortcut.Early(trade(read), read - 1)));
-                toldEarly += reader.messages - before;
-            }
-            if (reader.messages > before) {
-                heard.add(reader.last.get("sequence").asLong());
-            }
-            assertThat(hub.market(1).publishedTrades(1)).allMatch(last -> last.sequence() == heard.size());
-            read = Math.max(fed - 3, Math.min(read, fed + 3));
-        }
-
-        assertThat(heard)
-                .isEqualTo(LongStream.rangeClosed(1, heard.size()).boxed().toList());
-        assertThat(toldEarly).isGreaterThan(200);
-    }
-
-    @Test
     void shouldSendTheTradesBeforeAGapThatArrivesInTheSameBatch() {
         final Client reader = new Client(0);
         hub.onMessages(List.of(snapshot(), trade(1)));
         hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
 
-        hub.onMessages(List.of(trade(2), new FeedMessage.MissingTrades(1, 2, 9), trade(9)));
+        sequence = 2;
+        hub.onMessages(List.of(trade(2), snapshot(), new FeedMessage.Restart(1, ONE, List.of()), trade(9)));
 
         assertThat(reader.tradeIds).containsExactly("1", "2", "9");
         assertThat(reader.last.get("missing_after").asLong()).isEqualTo(2);
     }
 
     @Test
-    void shouldReportNoGapWhereTheShortcutHasToldEveryTrade() {
+    void shouldServeBooksWithoutAPublisherButNoTickerOfTradesThatItHasNotSeen() {
+        hub.onMessages(List.of(new FeedMessage.Restart(1, ONE, List.of()), snapshot()));
         final Client reader = new Client(0);
-        hub.onMessages(List.of(snapshot(), trade(1)));
-        hub.subscribe(reader, Channel.TRADES, DEC_USD, 0, null);
-        hub.onEarlyTrades(List.of(new TradeShortcut.Early(trade(5), 1), new TradeShortcut.Early(trade(9), 5)));
+        hub.subscribe(reader, Channel.TICKER, DEC_USD, 0, null);
 
-        hub.onMessages(List.of(new FeedMessage.MissingTrades(1, 1, 9), trade(9), trade(12)));
+        assertThat(answers.book(DEC_USD, 5).has("stale")).isFalse();
+        assertThatThrownBy(() -> answers.ticker(DEC_USD)).hasMessageContaining("MARKET_DATA_UNAVAILABLE");
+        assertThat(reader.types).isEmpty();
 
-        assertThat(reader.last.has("missing_after")).isFalse();
-        assertThat(reader.last.get("trades").findValuesAsText("trade_id")).containsExactly("12");
+        hub.onMessages(List.of(new FeedMessage.Ticker(
+                1, 0, 0, 0, 0, 0, 0, ONE, ONE, ONE, ONE, ONE, ONE, ONE, 1, InstrumentStatus.OPEN)));
+        assertThat(reader.types).containsExactly("ticker", "subscribed");
+        assertThat(answers.ticker(DEC_USD).path("stale").asBoolean())
+                .as("no heartbeat yet")
+                .isTrue();
+        hub.onMessages(List.of(new FeedMessage.Heartbeat(0, 0)));
+        assertThat(answers.ticker(DEC_USD).has("stale")).isFalse();
+    }
+
+    @Test
+    void shouldKnowFromWhichEventOnItsTradesAreComplete() {
+        hub.onMessages(List.of(new FeedMessage.Progress(40), new FeedMessage.Restart(1, 0, List.of()), snapshot()));
+        for (int i = 1; i <= MarketHub.MAX_TRADES; i++) {
+            hub.onMessages(List.of(new FeedMessage.Progress(100 + i), trade(i)));
+        }
+        assertThat(hub.recentTrades(DEC_USD).completeFrom()).isEqualTo(40);
+
+        hub.onMessages(List.of(new FeedMessage.Progress(5_000), trade(2_000)));
+        assertThat(hub.recentTrades(DEC_USD).completeFrom())
+                .as("the first trade is gone")
+                .isEqualTo(101);
     }
 
     private static FeedMessage.Trade trade(final long sequence) {
         return new FeedMessage.Trade(1, sequence, sequence, ONE, ONE, Side.BUY, sequence);
-    }
-
-    @Test
-    void shouldNotTellOfLevelsBelowWhatACutBookKnows() {
-        hub.onMessages(List.of(new FeedMessage.Book(
-                1, 1, 1, InstrumentStatus.OPEN, true, levels(100 * ONE, ONE, 99 * ONE, ONE), levels(101 * ONE, ONE))));
-        hub.onMessages(List.of(new FeedMessage.Update(
-                1, 2, 2, InstrumentStatus.OPEN, levels(50 * ONE, ONE, 100 * ONE, 0), levels(500 * ONE, ONE))));
-
-        assertThat(answers.book(DEC_USD, 10).get("bids").toString()).isEqualTo("[[\"99\",\"1\"]]");
-        assertThat(answers.book(DEC_USD, 10).get("asks").toString()).isEqualTo("[[\"101\",\"1\"]]");
-    }
-
-    @Test
-    void shouldHoldOnlyTheTopOfADeepBookAndRefillItFromASnapshot() {
-        hub.onMessages(List.of(snapshot()));
-        final int depth = BookSide.CAPACITY + 500;
-        hub.onMessages(LongStream.rangeClosed(1, depth)
-                .mapToObj(price -> bid(price, ONE))
-                .toList());
-        assertThat(hub.market(1).book().bids().top(depth).prices()).hasSize(BookSide.CAPACITY);
-        final Client client = new Client(20);
-        hub.subscribe(client, Channel.ORDERBOOK, DEC_USD, 20, null);
-        client.expect(bids, asks, sequence);
-
-        hub.onMessages(LongStream.rangeClosed(100, depth)
-                .mapToObj(price -> bid(price, 0))
-                .toList());
-        hub.onMessages(List.of(snapshot()));
-
-        client.expect(bids, asks, sequence);
-    }
-
-    @Test
-    void shouldSendSubscribersTheLevelsThatASnapshotReveals() {
-        hub.onMessages(List.of(new FeedMessage.Book(1, 0, 0, InstrumentStatus.OPEN, true, levels(100, ONE), levels())));
-        final Client client = new Client(5);
-        hub.subscribe(client, Channel.ORDERBOOK, DEC_USD, 5, null);
-        hub.onMessages(List.of(bid(99, ONE), bid(100, 0)));
-
-        hub.onMessages(List.of(snapshot()));
-
-        client.expect(bids, asks, sequence);
-    }
-
-    private FeedMessage bid(final long price, final long quantity) {
-        bids.compute(price, (key, before) -> quantity == 0 ? null : quantity);
-        sequence++;
-        return new FeedMessage.Update(1, sequence, sequence, InstrumentStatus.OPEN, levels(price, quantity), levels());
     }
 
     private FeedMessage change(final Random random) {
@@ -306,7 +247,7 @@ class MarketHubTest {
     }
 
     private FeedMessage snapshot() {
-        return new FeedMessage.Book(1, sequence, sequence, InstrumentStatus.OPEN, false, levels(bids), levels(asks));
+        return new FeedMessage.Book(1, sequence, sequence, InstrumentStatus.OPEN, levels(bids), levels(asks));
     }
 
     private static FeedMessage.Levels levels(final Map<Long, Long> side) {

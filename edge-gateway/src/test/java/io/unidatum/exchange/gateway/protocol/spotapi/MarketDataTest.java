@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
+import io.unidatum.exchange.gateway.core.market.TestHubs;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Instrument;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class MarketDataTest {
     private static final FeedMessage.Levels NONE = new FeedMessage.Levels(new long[0], new long[0]);
 
-    private final MarketHub hub = new MarketHub();
+    private final MarketHub hub = TestHubs.withoutOrders();
     private final TradeBackfiller history = new TradeBackfiller();
     private final Core core = core();
     private final MarketHistory past = new MarketHistory(core);
@@ -63,7 +64,7 @@ class MarketDataTest {
     }
 
     private static void knows(final MarketHub hub, final int instrument) {
-        hub.onMessages(List.of(new FeedMessage.Book(instrument, 1, 1, InstrumentStatus.OPEN, false, NONE, NONE)));
+        hub.onMessages(List.of(new FeedMessage.Book(instrument, 1, 1, InstrumentStatus.OPEN, NONE, NONE)));
     }
 
     private static JsonNode ask(

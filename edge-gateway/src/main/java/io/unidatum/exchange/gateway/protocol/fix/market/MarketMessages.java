@@ -4,6 +4,7 @@ import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.FeedMessage.Levels;
 import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.SideChange;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
@@ -20,7 +21,6 @@ import quickfix.field.MDUpdateAction;
 import quickfix.field.NoMDEntries;
 import quickfix.field.Symbol;
 import quickfix.field.TransactTime;
-import quickfix.fix44.MarketDataIncrementalRefresh;
 import quickfix.fix44.MarketDataSnapshotFullRefresh;
 
 /** Encodes book snapshots, book updates and trades as FIX messages. Stateless. */
@@ -28,7 +28,6 @@ final class MarketMessages {
     private static final int AGGRESSOR_SIDE = 2446;
     private static final int FIRST_UPDATE = 25043;
     private static final int LAST_UPDATE = 25044;
-    private static final int SNAPSHOT_TRADES = 50;
 
     /** The field order of the repeating group, as defined in the dictionary. */
     private static final int[] ENTRY = {MDEntryType.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, 0};
@@ -53,7 +52,7 @@ final class MarketMessages {
     static Message snapshot(final MarketRequest request, final Instrument instrument, final Market market) {
         final Message message = book(request, instrument, market);
         if (request.hasTrades()) {
-            for (final FeedMessage.Trade trade : market.latestTrades(SNAPSHOT_TRADES)) {
+            for (final FeedMessage.Trade trade : market.latestTrades(MarketHub.SNAPSHOT_TRADES)) {
                 addEntry(message, MDEntryType.TRADE, trade.price(), trade.quantity());
             }
         }
@@ -76,25 +75,24 @@ final class MarketMessages {
         return message;
     }
 
-    /** Encodes the changes to the subscribed levels since the previous update. */
-    static Message changes(
+    /** Adds the changes to the subscribed levels since the previous update. */
+    static void changes(
+            final Message message,
             final MarketSubscription subscription,
             final SideChange bids,
             final SideChange asks,
             final long lastUpdate) {
-        final Message message = update(subscription);
         if (subscription.request().hasBids()) {
             addChanges(message, MDEntryType.BID, bids, subscription, lastUpdate);
         }
         if (subscription.request().hasAsks()) {
             addChanges(message, MDEntryType.OFFER, asks, subscription, lastUpdate);
         }
-        return message;
     }
 
-    /** Encodes trades, oldest first. */
-    static Message trades(final MarketSubscription subscription, final List<FeedMessage.Trade> trades) {
-        final Message message = update(subscription);
+    /** Adds trades, oldest first. */
+    static void trades(
+            final Message message, final MarketSubscription subscription, final List<FeedMessage.Trade> trades) {
         for (final FeedMessage.Trade trade : trades) {
             final Group group = entry(
                     message, subscription, MDUpdateAction.NEW, MDEntryType.TRADE, trade.price(), trade.quantity());
@@ -103,13 +101,6 @@ final class MarketMessages {
             group.setChar(AGGRESSOR_SIDE, trade.takerSide() == Side.BUY ? '1' : '2');
             message.addGroupRef(group);
         }
-        return message;
-    }
-
-    private static Message update(final MarketSubscription subscription) {
-        final Message message = new MarketDataIncrementalRefresh();
-        message.setString(MDReqID.FIELD, subscription.request().id());
-        return message;
     }
 
     private static void addLevels(final Message message, final char type, final Levels levels) {

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.List;
 import java.util.function.Consumer;
+import quickfix.Message;
 
 /**
  * One client's subscription to one market. A slow client skips updates, and later receives a fresh book and those
@@ -19,9 +20,15 @@ final class MarketSubscription implements MarketFollower {
     private final Instrument instrument;
     private final Market market;
     private final Consumer<MarketSubscription> behind;
+    private final SharedEntries shared;
     private boolean needsBook;
     private long lastUpdate;
     private long lastTradeId;
+
+    /** What a book update's entries depend on. The changes of one depth are the same objects for all subscribers. */
+    private record BookKey(SideChange change, boolean hasBids, boolean hasAsks, long previousUpdate) {}
+
+    private record TradesKey(int instrumentId, long firstId, long lastId) {}
 
     /** {@code behind} is called when data is held back, and must schedule a call to {@link #catchUp}. */
     MarketSubscription(
@@ -29,11 +36,13 @@ final class MarketSubscription implements MarketFollower {
             final MarketRequest request,
             final Instrument instrument,
             final Market market,
+            final SharedEntries shared,
             final Consumer<MarketSubscription> behind) {
         this.client = client;
         this.request = request;
         this.instrument = instrument;
         this.market = market;
+        this.shared = shared;
         this.behind = behind;
     }
 
@@ -68,7 +77,9 @@ final class MarketSubscription implements MarketFollower {
             needsBook = true;
             catchUp();
         } else if (request.hasBids() && bids.hasChanges() || request.hasAsks() && asks.hasChanges()) {
-            client.send(MarketMessages.changes(this, bids, asks, sequence), 0);
+            send(
+                    new BookKey(bids, request.hasBids(), request.hasAsks(), lastUpdate),
+                    message -> MarketMessages.changes(message, this, bids, asks, sequence));
             lastUpdate = sequence;
         }
     }
@@ -92,10 +103,16 @@ final class MarketSubscription implements MarketFollower {
         final List<FeedMessage.Trade> trades = request.hasTrades() ? market.tradesAfter(lastTradeId) : List.of();
         if (!trades.isEmpty()) {
             lastTradeId = trades.get(trades.size() - 1).tradeId();
-            client.send(MarketMessages.trades(this, trades), 0);
+            send(
+                    new TradesKey(instrument.instrumentId(), trades.get(0).tradeId(), lastTradeId),
+                    message -> MarketMessages.trades(message, this, trades));
         }
         if (needsBook) {
             behind.accept(this);
         }
+    }
+
+    private void send(final Object key, final Consumer<Message> entries) {
+        client.send(shared.refresh(request.id(), key, entries), 0);
     }
 }

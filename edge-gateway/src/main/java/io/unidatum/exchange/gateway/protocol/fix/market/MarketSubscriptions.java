@@ -20,6 +20,7 @@ import quickfix.field.SubscriptionRequestType;
 final class MarketSubscriptions {
     private static final long RETRY_MS = 50;
 
+    private final SharedEntries shared = new SharedEntries();
     private final MarketHub hub;
     private final Executor loop;
     private final int maxSubscriptions;
@@ -94,7 +95,7 @@ final class MarketSubscriptions {
         final List<MarketSubscription> made = new ArrayList<>();
         for (final Instrument instrument : request.instruments()) {
             made.add(new MarketSubscription(
-                    client, request, instrument, hub.market(instrument.instrumentId()), this::onBehind));
+                    client, request, instrument, hub.market(instrument.instrumentId()), shared, this::onBehind));
         }
         requests.put(request.id(), made);
         made.forEach(MarketSubscription::begin);

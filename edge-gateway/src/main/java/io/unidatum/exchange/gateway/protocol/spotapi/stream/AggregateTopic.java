@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import io.unidatum.exchange.gateway.core.history.AggregateTrade;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
 
@@ -10,20 +9,15 @@ import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
  * Streams aggregate trades. The feed sends all trades of an order before its book update, which therefore completes the
  * aggregate.
  */
-final class AggregateTopic extends Topic {
-    private final Instrument instrument;
+final class AggregateTopic extends LiveTopic {
     private AggregateTrade pending;
 
     AggregateTopic(final String name, final Instrument instrument) {
-        super(name);
-        this.instrument = instrument;
+        super(name, instrument);
     }
 
     @Override
-    void onMessage(final Market market, final FeedMessage message) {
-        if (message.instrumentId() != instrument.instrumentId()) {
-            return;
-        }
+    void onMessage(final FeedMessage message) {
         if (message instanceof FeedMessage.Trade trade) {
             final AggregateTrade joined = pending == null ? null : pending.with(trade);
             if (joined == null) {
@@ -39,7 +33,7 @@ final class AggregateTopic extends Topic {
 
     private void flush() {
         if (pending != null) {
-            publish(event("aggTrade", instrument).setAll(TradeJson.aggregate(pending)));
+            collect(event("aggTrade", instrument()).setAll(TradeJson.aggregate(pending)));
             pending = null;
         }
     }

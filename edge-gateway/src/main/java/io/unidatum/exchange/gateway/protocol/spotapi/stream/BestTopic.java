@@ -3,20 +3,17 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
 
 /** Streams the best bid and ask whenever a price or quantity changes. */
-final class BestTopic extends Topic {
-    private final Instrument instrument;
+final class BestTopic extends LiveTopic {
     private final Market market;
     private ObjectNode lastPublished;
 
     BestTopic(final String name, final Instrument instrument, final Market market) {
-        super(name);
-        this.instrument = instrument;
+        super(name, instrument);
         this.market = market;
     }
 
@@ -29,18 +26,17 @@ final class BestTopic extends Topic {
     }
 
     @Override
-    void onMessage(final Market changed, final FeedMessage message) {
-        if (changed == market && (message instanceof FeedMessage.Update || message instanceof FeedMessage.Book)) {
-            final ObjectNode now = best();
-            if (!now.equals(lastPublished)) {
-                lastPublished = now;
-                publish(withSequence(now));
-            }
+    void onBatchEnd() {
+        final ObjectNode now = best();
+        if (market.book().isKnown() && !now.equals(lastPublished)) {
+            lastPublished = now;
+            publish(withSequence(now));
         }
     }
 
     private ObjectNode best() {
-        final ObjectNode json = Json.object().put("s", MarketNames.joined(instrument.symbol()));
+        final ObjectNode json =
+                Json.object().put("s", MarketNames.joined(instrument().symbol()));
         MarketJson.putBest(json, market.book().bids(), "b", "B");
         MarketJson.putBest(json, market.book().asks(), "a", "A");
         return json;

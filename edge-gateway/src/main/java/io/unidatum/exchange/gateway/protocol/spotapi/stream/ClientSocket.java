@@ -45,11 +45,20 @@ public final class ClientSocket extends ClientWebSocket {
 
     @Override
     public void send(final String text) {
+        closeIfBehind();
+        super.send(text);
+    }
+
+    @Override
+    public void sendFrames(final byte[] frames) {
+        closeIfBehind();
+        super.sendFrames(frames);
+    }
+
+    private void closeIfBehind() {
         if (isOpen() && !isWritable()) {
             // A dropped message could not be recovered, so make the client reconnect and resynchronise.
             close(TRY_AGAIN_LATER, "SLOW_CONSUMER");
-        } else {
-            super.send(text);
         }
     }
 

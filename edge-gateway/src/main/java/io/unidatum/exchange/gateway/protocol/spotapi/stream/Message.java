@@ -10,7 +10,6 @@ public final class Message {
     private final JsonNode json;
     private String text;
     private String inMicroseconds;
-    private String combined;
 
     /** The JSON must not be modified afterwards. The stream name may be null. */
     public Message(final String stream, final JsonNode json) {
@@ -33,16 +32,6 @@ public final class Message {
 
     /** Wraps the message with its stream name, for combined streams. */
     String combined(final boolean wantsMicroseconds) {
-        if (wantsMicroseconds) {
-            return wrapped(text(true));
-        }
-        if (combined == null) {
-            combined = wrapped(text(false));
-        }
-        return combined;
-    }
-
-    private String wrapped(final String data) {
-        return "{\"stream\":\"" + stream + "\",\"data\":" + data + "}";
+        return "{\"stream\":\"" + stream + "\",\"data\":" + text(wantsMicroseconds) + "}";
     }
 }

@@ -44,9 +44,8 @@ final class StreamClient implements Topic.Listener {
     }
 
     @Override
-    public void send(final Message message) {
-        final boolean inMicroseconds = socket.inMicroseconds();
-        socket.send(isCombined ? message.combined(inMicroseconds) : message.text(inMicroseconds));
+    public void send(final Broadcast broadcast) {
+        socket.sendFrames(broadcast.frames(isCombined, socket.inMicroseconds()));
     }
 
     void onClosed() {

@@ -1,23 +1,28 @@
 package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.market.FeedListener;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Market;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The streams that have subscribers. Their timer runs only while there is at least one. Confined to the event loop. */
-public final class Streams {
+public final class Streams implements FeedListener {
     private final TopicFactory factory;
     private final Map<String, Topic> topics = new HashMap<>();
+    private final Map<Integer, Set<LiveTopic>> liveByMarket = new HashMap<>();
+    private final Set<LiveTopic> touched = new LinkedHashSet<>();
     private long timer;
     private long tick;
 
     public Streams(final Core core) {
         factory = new TopicFactory(core);
-        core.markets().hub().listen(this::onMessage);
+        core.markets().hub().listen(this);
     }
 
     /** Whether a stream exists. The name must have been normalised by {@link TopicFactory#normal}. */
@@ -37,13 +42,20 @@ public final class Streams {
         if (topics.isEmpty()) {
             timer = Vertx.currentContext().owner().setPeriodic(Topic.TICK_MS, id -> onTick());
         }
-        topics.computeIfAbsent(name, factory::make).add(listener);
+        final Topic topic = topics.computeIfAbsent(name, factory::make);
+        if (topic instanceof LiveTopic live) {
+            liveTopics(live.instrument().instrumentId()).add(live);
+        }
+        topic.add(listener);
     }
 
     void remove(final String name, final Topic.Listener listener) {
         final Topic topic = topics.get(name);
         if (topic != null && topic.remove(listener)) {
             topics.remove(name);
+            if (topic instanceof LiveTopic live) {
+                liveTopics(live.instrument().instrumentId()).remove(live);
+            }
             topic.close();
             if (topics.isEmpty()) {
                 Vertx.currentContext().owner().cancelTimer(timer);
@@ -51,10 +63,22 @@ public final class Streams {
         }
     }
 
-    private void onMessage(final Market market, final FeedMessage message) {
-        if (!topics.isEmpty()) {
-            List.copyOf(topics.values()).forEach(topic -> topic.onMessage(market, message));
+    @Override
+    public void on(final Market market, final FeedMessage message) {
+        for (final LiveTopic topic : liveTopics(message.instrumentId())) {
+            topic.onMessage(message);
+            touched.add(topic);
         }
+    }
+
+    @Override
+    public void onBatchEnd() {
+        touched.forEach(LiveTopic::onBatchEnd);
+        touched.clear();
+    }
+
+    private Set<LiveTopic> liveTopics(final int instrumentId) {
+        return liveByMarket.computeIfAbsent(instrumentId, id -> new LinkedHashSet<>());
     }
 
     private void onTick() {

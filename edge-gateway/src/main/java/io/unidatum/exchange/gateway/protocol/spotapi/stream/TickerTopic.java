@@ -50,7 +50,7 @@ final class TickerTopic extends Topic {
         for (final Instrument instrument : instruments.get()) {
             final Market market = markets.market(instrument.instrumentId());
             final FeedMessage.Ticker ticker = market.ticker();
-            if (market.book().isKnown() && !ticker.equals(lastPublished.put(instrument.instrumentId(), ticker))) {
+            if (market.hasTicker() && !ticker.equals(lastPublished.put(instrument.instrumentId(), ticker))) {
                 changed.add(isMini ? mini(instrument, ticker) : full(instrument, ticker));
             }
         }

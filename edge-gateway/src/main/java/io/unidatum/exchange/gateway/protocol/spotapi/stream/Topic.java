@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.LinkedHashSet;
@@ -40,22 +38,25 @@ abstract class Topic {
 
     /** Sends a message to all listeners. */
     final void publish(final JsonNode json) {
-        final Message message = new Message(name, json);
+        publishAll(List.of(json));
+    }
+
+    /** Sends several messages to all listeners, with one write for each listener. */
+    final void publishAll(final List<JsonNode> messages) {
+        final Broadcast broadcast = new Broadcast(
+                messages.stream().map(json -> new Message(name, json)).toList());
         // Sending may close a socket, and so end its subscriptions.
         for (final Listener listener : List.copyOf(listeners)) {
-            listener.send(message);
+            listener.send(broadcast);
         }
     }
 
     final void publishTo(final Listener listener, final JsonNode json) {
-        listener.send(new Message(name, json));
+        listener.send(new Broadcast(List.of(new Message(name, json))));
     }
 
     /** Called when a listener subscribes. */
     void onJoined(final Listener listener) {}
-
-    /** Called after a feed message has been applied to a market. */
-    void onMessage(final Market market, final FeedMessage message) {}
 
     /** Called every {@link #TICK_MS} ms. */
     void onTick(final long tick) {}
@@ -72,6 +73,6 @@ abstract class Topic {
 
     /** A recipient of a stream's messages. */
     interface Listener {
-        void send(Message message);
+        void send(Broadcast broadcast);
     }
 }

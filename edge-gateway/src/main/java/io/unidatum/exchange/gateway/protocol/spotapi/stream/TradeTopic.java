@@ -2,25 +2,22 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** Streams each trade of a market. */
-final class TradeTopic extends Topic {
-    private final Instrument instrument;
+final class TradeTopic extends LiveTopic {
 
     TradeTopic(final String name, final Instrument instrument) {
-        super(name);
-        this.instrument = instrument;
+        super(name, instrument);
     }
 
     @Override
-    void onMessage(final Market market, final FeedMessage message) {
-        if (message instanceof FeedMessage.Trade trade && trade.instrumentId() == instrument.instrumentId()) {
-            publish(event("trade", instrument)
+    void onMessage(final FeedMessage message) {
+        if (message instanceof FeedMessage.Trade trade) {
+            collect(event("trade", instrument())
                     .put("t", trade.tradeId())
                     .put("p", Decimals.text(trade.price()))
                     .put("q", Decimals.text(trade.quantity()))

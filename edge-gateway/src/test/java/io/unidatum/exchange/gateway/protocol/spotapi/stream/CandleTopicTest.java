@@ -29,7 +29,8 @@ class CandleTopicTest {
         final Markets markets = new Markets(null, Runnable::run);
         final Core core = new Core(null, null, null, null, null, history(), null, markets, null, null, null, null);
         final CandleTopic topic = new CandleTopic("", DEC_USD, CandleInterval.SECOND, core);
-        topic.add(message -> told.add(message.text(false).replaceAll(".*\"t\":([0-9]+)000,.*\"x\":(\\w+).*", "$1 $2")));
+        topic.add(sent -> told.add(
+                sent.messages().get(0).text(false).replaceAll(".*\"t\":([0-9]+)000,.*\"x\":(\\w+).*", "$1 $2")));
         nowSecond = 9;
         topic.onTick(Topic.TICKS_PER_SECOND);
         topic.onTick(2 * Topic.TICKS_PER_SECOND);

@@ -1,0 +1,11 @@
+package io.unidatum.exchange.gateway.core.market;
+
+/** Creates hubs that a test feeds by hand. */
+public final class TestHubs {
+    private TestHubs() {}
+
+    /** Returns a hub that is never behind the journal, and offers no level 3. */
+    public static MarketHub withoutOrders() {
+        return new MarketHub(null, () -> false);
+    }
+}
