@@ -129,8 +129,8 @@ final class ComponentContexts {
                 .errorHandler(errors.of("consensus-module"));
     }
 
-    ClusteredServiceContainer.Context serviceContainer(
-            final ClusteredService service, final IdleStrategy idleStrategy, final Runnable wakeDriver) {
+    ClusteredServiceContainer.Context serviceContainer(final ClusteredService service, final NodeThreads threads) {
+        final IdleStrategy idleStrategy = threads.service();
         final Aeron.Context client = new Aeron.Context()
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(ctx.aeronDirectoryName)
@@ -138,7 +138,7 @@ final class ComponentContexts {
                 .errorHandler(errors.of("service"))
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE);
         return new ClusteredServiceContainer.Context()
-                .aeron(ServiceClient.connect(client, wakeDriver))
+                .aeron(ServiceClient.connect(client, threads.serviceClient(), threads::hurry))
                 .ownsAeronClient(true)
                 .epochClock(ProcessClock.INSTANCE)
                 .aeronDirectoryName(ctx.aeronDirectoryName)

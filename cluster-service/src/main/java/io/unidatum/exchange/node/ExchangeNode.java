@@ -72,7 +72,10 @@ public final class ExchangeNode implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeNode.class);
     private static final long WATCH_INTERVAL_MS = 200;
 
-    private static final long HOUSEKEEPING_STEP_MS = 20;
+    /** Between its rounds, housekeeping only keeps its Aeron client and its archive session alive. */
+    private static final long MAX_HOUSEKEEPING_STEP_MS = 500;
+
+    private static final int HOUSEKEEPING_STEPS_PER_ROUND = 5;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -334,10 +337,9 @@ public final class ExchangeNode implements AutoCloseable {
                 onFailure(failure.getCause());
             }
         });
-        container =
-                ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads.service(), this::hurry));
+        container = ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads));
         housekeeping = new AgentRunner(
-                new SleepingMillisIdleStrategy(HOUSEKEEPING_STEP_MS),
+                new SleepingMillisIdleStrategy(housekeepingStepMs()),
                 errors.of("housekeeping"),
                 null,
                 housekeepingWatchdog.watch(new Housekeeping(
@@ -348,6 +350,11 @@ public final class ExchangeNode implements AutoCloseable {
                         health::onHousekeeping)));
         AgentRunner.startOnThread(housekeeping);
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
+    }
+
+    private long housekeepingStepMs() {
+        final long roundMs = TimeUnit.NANOSECONDS.toMillis(ctx.housekeeping.intervalNs);
+        return Math.max(1, Math.min(MAX_HOUSEKEEPING_STEP_MS, roundMs / HOUSEKEEPING_STEPS_PER_ROUND));
     }
 
     private void onFacts(final ServiceFacts facts, final ConsensusModule.Context consensus) {

@@ -40,6 +40,8 @@ public final class MarketDataPublisher implements AutoCloseable {
             connected = Aeron.connect(new Aeron.Context()
                     .epochClock(ProcessClock.INSTANCE)
                     .aeronDirectoryName(driver.aeronDirectoryName())
+                    // The client only publishes, so its conductor has nothing urgent to do.
+                    .idleSleepDurationNs(TimeUnit.MILLISECONDS.toNanos(250))
                     .errorHandler(MarketDataPublisher::onError));
             final String channel = Feed.channel(context.bindHost, context.feedPort);
             final Feed feed = new Feed(

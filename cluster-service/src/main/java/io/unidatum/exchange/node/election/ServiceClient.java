@@ -23,12 +23,16 @@ public final class ServiceClient {
         this.wakeDriver = wakeDriver;
     }
 
-    public static Aeron connect(final Aeron.Context context, final Runnable wakeDriver) {
+    /**
+     * Connects a client.
+     *
+     * @param idle how its conductor waits when there has been no recent call. Unparking must end such a wait.
+     */
+    public static Aeron connect(final Aeron.Context context, final IdleStrategy idle, final Runnable wakeDriver) {
         final ServiceClient client = new ServiceClient(wakeDriver);
-        final long idleSleepNs = context.idleSleepDurationNs();
         return Aeron.connect(
                 context.awaitingIdleStrategy(new Sleep(() -> LockSupport.parkNanos(CALL_SLEEP_NS), client::onCall))
-                        .idleStrategy(new Sleep(() -> client.sleep(idleSleepNs), () -> {})));
+                        .idleStrategy(new Sleep(() -> client.sleep(idle), () -> {})));
     }
 
     private void onCall() {
@@ -37,9 +41,13 @@ public final class ServiceClient {
         LockSupport.unpark(conductor);
     }
 
-    private void sleep(final long idleSleepNs) {
+    private void sleep(final IdleStrategy idle) {
         conductor = Thread.currentThread();
-        LockSupport.parkNanos(System.nanoTime() - calledNs < ALERT_NS ? ALERT_SLEEP_NS : idleSleepNs);
+        if (System.nanoTime() - calledNs < ALERT_NS) {
+            LockSupport.parkNanos(ALERT_SLEEP_NS);
+        } else {
+            idle.idle(0);
+        }
     }
 
     /** An idle strategy that detects client calls: Aeron resets the strategy before it waits for a response. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.threads;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
@@ -7,6 +8,7 @@ import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** A threading model for the components of a node. */
 public interface NodeThreads extends AutoCloseable {
@@ -46,6 +48,11 @@ public interface NodeThreads extends AutoCloseable {
 
     /** The service's idle strategy. It always has a dedicated thread, because large commands and snapshots are slow. */
     IdleStrategy service();
+
+    /** The idle strategy of the service's Aeron client, which has urgent work only in elections. */
+    default IdleStrategy serviceClient() {
+        return new SleepingIdleStrategy(new Aeron.Context().idleSleepDurationNs());
+    }
 
     /** Reports that entries of the Raft log have arrived from another member. Called on the media driver's thread. */
     default void onLogReceived() {}

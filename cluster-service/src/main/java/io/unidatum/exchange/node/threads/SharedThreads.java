@@ -10,6 +10,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.LogThreadContext;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.FailoverControl;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
@@ -36,6 +37,9 @@ import org.agrona.concurrent.NoOpLock;
 final class SharedThreads implements NodeThreads {
     private static final long FOLLOWER_REST_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
+    /** Heartbeats, their timeouts and the state machine's deadlines are late by at most this time. */
+    private static final long TIMER_RESOLUTION_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final NodeErrors errors;
     private final ElectionTrace electionTrace;
     private final boolean isArchiveInLoop;
@@ -43,6 +47,7 @@ final class SharedThreads implements NodeThreads {
     private final LogTraffic log = new LogTraffic();
     private String aeronDirectoryName;
     private AgentInvoker archiveProxy;
+    private boolean isElecting;
     private volatile IdleStrategy serviceIdle;
     private volatile boolean isLeader;
 
@@ -125,6 +130,11 @@ final class SharedThreads implements NodeThreads {
     }
 
     @Override
+    public IdleStrategy serviceClient() {
+        return loop.group().newMember(waker -> false);
+    }
+
+    @Override
     public void onLogReceived() {
         log.onAppend();
     }
@@ -177,6 +187,8 @@ final class SharedThreads implements NodeThreads {
         loop.add(() -> {
             electionTrace.sample(context.electionStateCounter());
             updateRole(context.clusterNodeRoleCounter());
+            watchElection(context.electionStateCounter());
+            loop.wakeAfter(TIMER_RESOLUTION_NS);
             final int work = module.conductorAgentInvoker().invoke();
             if (work > 0 && !context.commitPositionCounter().isClosed()) {
                 commitPosition = context.commitPositionCounter().get();
@@ -185,6 +197,17 @@ final class SharedThreads implements NodeThreads {
             return work;
         });
         return module;
+    }
+
+    /** The steps of an election wait for timers and for polled messages, so no thread may rest during one. */
+    private void watchElection(final Counter state) {
+        final boolean wasElecting = isElecting;
+        isElecting = !state.isClosed() && state.get() != ElectionState.CLOSED.code();
+        if (isElecting && !wasElecting) {
+            loop.group().hurry();
+        } else if (isElecting) {
+            loop.group().alert();
+        }
     }
 
     private void updateRole(final Counter role) {

@@ -28,7 +28,7 @@ public final class ClientDriver implements AutoCloseable {
     private static final int INITIAL_WINDOW_LENGTH = 128 * 1024;
     private static final int IPC_TERM_LENGTH = 64 * 1024;
 
-    /** The longest sleep of an idle thread. It is well below the intervals of Aeron's keep-alives. */
+    /** The longest sleep of an idle thread while a handshake or a replay may be under way. */
     private static final long MAX_WAIT_MS = 50;
 
     private final IdleStrategies idle;

@@ -217,6 +217,7 @@ public final class DriverLoop implements AutoCloseable {
             }
             tasks.add(task);
         }
+        group.alert();
         wake();
         return true;
     }
@@ -240,6 +241,10 @@ public final class DriverLoop implements AutoCloseable {
         final int work = runTasks() + stepAll();
         idle.deregisterClosed();
         workSinceRest += work;
+        if (workSinceRest > BACKLOG_THRESHOLD) {
+            // Flow control opens the window on a timer.
+            group.alert();
+        }
         idle.idle(work);
     }
 

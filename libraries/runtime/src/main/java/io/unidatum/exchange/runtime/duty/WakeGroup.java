@@ -8,21 +8,25 @@ import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A group of threads that pass work to each other through shared memory. Each uses an idle strategy from the group, so
- * that a thread that has done work wakes the waiting ones. Thread safe.
+ * that a thread that has done work wakes the waiting ones. Orders therefore never wait for a timeout, and the group is
+ * normally at rest: its threads sleep for up to 100 ms. It becomes {@linkplain #alert alert} for work that depends on
+ * timers or polling, such as a handshake or an election. Thread safe.
  */
 public final class WakeGroup {
     private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long ALERT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final long maxWaitMs;
     private volatile WakingIdle[] members = {};
     private volatile long hurriedUntilNs = System.nanoTime();
+    private volatile long alertUntilNs = System.nanoTime() + ALERT_NS;
 
-    /** Creates a group whose threads check their timers at least every 10 ms. */
+    /** Creates a group whose threads check their timers at least every 10 ms while it is alert. */
     public WakeGroup() {
         this(WaitSchedule.NORMAL_WAIT_MS);
     }
 
-    /** Creates a group whose threads sleep for up to {@code maxWaitMs} once they have been idle for a while. */
+    /** Creates a group whose threads sleep for up to {@code maxWaitMs} while it is alert. */
     public WakeGroup(final long maxWaitMs) {
         this.maxWaitMs = maxWaitMs;
     }
@@ -59,7 +63,17 @@ public final class WakeGroup {
     /** Wakes all threads and briefly shortens their waits. Use this before work that sends no wake-up signal. */
     public void hurry() {
         hurriedUntilNs = System.nanoTime() + HURRY_NS;
+        alert();
         wakeOthers(null);
+    }
+
+    /** Makes the threads poll after their work, and check their timers often, for the next 250 ms. */
+    public void alert() {
+        alertUntilNs = System.nanoTime() + ALERT_NS;
+    }
+
+    boolean isAlert(final long nowNs) {
+        return nowNs - alertUntilNs < 0;
     }
 
     long maxWaitMs() {

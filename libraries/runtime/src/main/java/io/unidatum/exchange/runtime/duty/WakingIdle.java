@@ -9,8 +9,8 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * An idle strategy that blocks until signalled instead of polling. To avoid lost wake-ups, a thread first sets its
  * waiting flag, runs one more duty cycle, and only then blocks. A producer publishes its work before reading the flag,
- * so either the extra cycle finds the work or the producer sees the flag. Waits have short timeouts so that timers
- * still fire.
+ * so either the extra cycle finds the work or the producer sees the flag. Waits have timeouts so that timers still
+ * fire.
  *
  * <p>Any thread may call {@link #wake}; all other methods are confined to the owning thread.
  */
@@ -74,6 +74,7 @@ abstract class WakingIdle implements IdleStrategy {
     @Override
     public final void idle() {
         isInDutyCycle = true;
+        group.alert();
         if (mayOthersWait) {
             wakeOthers();
         }
@@ -94,6 +95,10 @@ abstract class WakingIdle implements IdleStrategy {
         isInDutyCycle = true;
         reset();
         wakeOthers();
+    }
+
+    final void alertGroup() {
+        group.alert();
     }
 
     /** Makes this thread poll once more before it blocks, without waking the others. */
@@ -155,11 +160,20 @@ abstract class WakingIdle implements IdleStrategy {
         final long nowNs = System.nanoTime();
         if (hasWorked) {
             hasWorked = false;
-            schedule.onWork(nowNs);
+            if (schedule.onWork(nowNs)) {
+                group.alert();
+            }
         }
-        final long timeoutMs = group.isHurried(nowNs) ? WaitSchedule.SHORT_WAIT_MS : schedule.timeoutMs(nowNs);
-        await(Math.min(timeoutMs, nextWaitLimitMs));
+        final long timeoutMs = Math.min(timeoutMs(nowNs), nextWaitLimitMs);
+        await(timeoutMs);
         nextWaitLimitMs = Long.MAX_VALUE;
-        schedule.onWait(nowNs, System.nanoTime());
+        schedule.onWait(nowNs, System.nanoTime(), timeoutMs);
+    }
+
+    private long timeoutMs(final long nowNs) {
+        if (group.isHurried(nowNs)) {
+            return WaitSchedule.SHORT_WAIT_MS;
+        }
+        return group.isAlert(nowNs) ? schedule.timeoutMs(nowNs) : schedule.restingTimeoutMs(nowNs);
     }
 }

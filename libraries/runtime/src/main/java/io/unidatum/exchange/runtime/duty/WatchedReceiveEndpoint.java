@@ -7,6 +7,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,6 +59,20 @@ public class WatchedReceiveEndpoint extends ReceiveChannelEndpoint {
             sockets.onKeepAlive(length);
         }
         return super.onDataPacket(header, buffer, length, srcAddress, transportIndex);
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress srcAddress,
+            final int transportIndex) {
+        if (sockets != null) {
+            // A stream begins, and the further steps of its handshake wait for timers.
+            sockets.alertGroup();
+        }
+        super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
     }
 
     @Override

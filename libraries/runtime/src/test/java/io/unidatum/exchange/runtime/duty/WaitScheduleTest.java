@@ -48,6 +48,39 @@ class WaitScheduleTest {
         assertThat(timeoutAfterWork(10, 10, 10, 10, 10, 4)).isOne();
     }
 
+    @Test
+    void shouldLengthenItsWaitsQuicklyAtRest() {
+        assertThat(schedule.restingTimeoutMs(0)).isEqualTo(10);
+        assertThat(schedule.restingTimeoutMs(40 * MS)).isEqualTo(40);
+        assertThat(schedule.restingTimeoutMs(60_000 * MS)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldNotAskForShortWaitsBecauseOfHeartbeats() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(needsShortWaitsAfter(10, 10, 20, 60)).isFalse();
+            assertThat(needsShortWaitsAfter(1)).isFalse();
+        }
+    }
+
+    @Test
+    void shouldAskForShortWaitsOnceFourTimeoutsInARowHaveFoundWork() {
+        assertThat(needsShortWaitsAfter(100)).isFalse();
+        assertThat(needsShortWaitsAfter(3)).isFalse();
+        assertThat(needsShortWaitsAfter(10)).isFalse();
+        assertThat(needsShortWaitsAfter(10, 1)).isFalse();
+        assertThat(needsShortWaitsAfter(10)).isTrue();
+    }
+
+    @Test
+    void shouldNotTakeASignalLateInALongWaitForATimeout() {
+        for (int i = 0; i < 10; i++) {
+            schedule.onWait(nowNs, nowNs + 30 * MS, 100);
+            nowNs += 30 * MS;
+            assertThat(schedule.onWork(nowNs)).isFalse();
+        }
+    }
+
     private void runSteadily() {
         for (int i = 0; i < 20; i++) {
             timeoutAfterWork(3);
@@ -55,11 +88,15 @@ class WaitScheduleTest {
     }
 
     private long timeoutAfterWork(final long... waitsMs) {
+        needsShortWaitsAfter(waitsMs);
+        return schedule.timeoutMs(nowNs);
+    }
+
+    private boolean needsShortWaitsAfter(final long... waitsMs) {
         for (final long waitMs : waitsMs) {
-            schedule.onWait(nowNs, nowNs + waitMs * MS);
+            schedule.onWait(nowNs, nowNs + waitMs * MS, WaitSchedule.NORMAL_WAIT_MS);
             nowNs += waitMs * MS;
         }
-        schedule.onWork(nowNs);
-        return schedule.timeoutMs(nowNs);
+        return schedule.onWork(nowNs);
     }
 }
