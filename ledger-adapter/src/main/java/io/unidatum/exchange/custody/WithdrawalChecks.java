@@ -58,6 +58,7 @@ public final class WithdrawalChecks {
     private final String which;
     private final String ended;
     private final Unpaid unpaid;
+    private final OpenItems open;
     private final long pollMs;
     private final Map<Long, CompletableFuture<Response>> inFlight = new HashMap<>();
     private long nextMs;
@@ -81,12 +82,14 @@ public final class WithdrawalChecks {
             final String which,
             final String ended,
             final Unpaid unpaid,
+            final OpenItems open,
             final long pollMs) {
         this.checks = checks;
         this.commands = commands;
         this.which = "AND " + which;
         this.ended = this.which + " AND " + ended;
         this.unpaid = unpaid;
+        this.open = open;
         this.pollMs = pollMs;
     }
 
@@ -97,11 +100,11 @@ public final class WithdrawalChecks {
             return outcomes;
         }
         nextMs = nowMs + pollMs;
-        return outcomes + decide(database) + refuse(database, nowMs);
+        return outcomes + decide(database, nowMs) + refuse(database, nowMs);
     }
 
-    private int decide(final Database database) throws SQLException {
-        final List<Withdrawal> undecided = database.byIndex(connection -> undecided(connection, which));
+    private int decide(final Database database, final long nowMs) throws SQLException {
+        final List<Withdrawal> undecided = open.list(database, nowMs, connection -> undecided(connection, which));
         inFlight.keySet().retainAll(undecided.stream().map(Withdrawal::id).toList());
         final Map<Withdrawal, Response> decisions = new LinkedHashMap<>();
         for (final Withdrawal withdrawal : undecided) {
@@ -154,7 +157,7 @@ public final class WithdrawalChecks {
 
     private int refuse(final Database database, final long nowMs) throws SQLException {
         int work = 0;
-        final List<Refused> refused = database.byIndex(connection -> refused(connection, ended));
+        final List<Refused> refused = open.list(database, nowMs, connection -> refused(connection, ended));
         if (refused.isEmpty()) {
             commands.problem(null);
         }

@@ -38,6 +38,7 @@ final class WithdrawalScreeningAgent implements Agent {
                 // Assets that the vault pays are refunded by their network's thread, which checks with the vault first.
                 "a.name <> ALL ('{" + String.join(",", context.vaultAssets()) + "}')",
                 (id, address, nowMs) -> true,
+                new OpenItems(OpenItems.WITHDRAWALS, context.pollMs),
                 context.pollMs);
         this.dataSource = dataSource;
         this.terms = terms;

@@ -227,7 +227,7 @@ final class SettlementSession {
             return false;
         }
         nextPollMs = nowMs + context.pollMs;
-        return database.transact(LedgerReader::sequence) != sequence();
+        return database.unfenced().transact(LedgerReader::sequence) != sequence();
     }
 
     /**

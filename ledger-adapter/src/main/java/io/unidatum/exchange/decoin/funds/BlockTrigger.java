@@ -1,5 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -24,11 +25,13 @@ final class BlockTrigger {
 
     private final FundsContext context;
     private final TransferService transfers;
+    private final OpenItems open;
     private long nextMs;
 
-    BlockTrigger(final FundsContext context, final TransferService transfers) {
+    BlockTrigger(final FundsContext context, final TransferService transfers, final OpenItems open) {
         this.context = context;
         this.transfers = transfers;
+        this.open = open;
     }
 
     int doWork(final long nowMs) throws SQLException {
@@ -37,6 +40,9 @@ final class BlockTrigger {
             return 0;
         }
         nextMs = nowMs + context.pollMs;
+        if (!open.areAnyOpen(transfers.database(), nowMs)) {
+            return 0;
+        }
         final Long account = transfers.database().byIndex(this::waiting);
         if (account == null || !transfers.isQuiet()) {
             return 0;

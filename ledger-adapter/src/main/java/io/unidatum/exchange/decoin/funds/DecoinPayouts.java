@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.custody.WaitReason;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.TransferService.Payout;
@@ -43,6 +44,7 @@ final class DecoinPayouts {
 
     private final FundsContext context;
     private final TransferService transfers;
+    private final OpenItems open;
     private final ClusterCommands commands;
     private final PayoutHistory history;
 
@@ -55,9 +57,14 @@ final class DecoinPayouts {
     private long waitingSinceMs = Long.MAX_VALUE;
     private String reason;
 
-    DecoinPayouts(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+    DecoinPayouts(
+            final FundsContext context,
+            final TransferService transfers,
+            final OpenItems open,
+            final ClusterCommands commands) {
         this.context = context;
         this.transfers = transfers;
+        this.open = open;
         this.commands = commands;
         history = new PayoutHistory(transfers, context.retryMs);
     }
@@ -86,7 +93,7 @@ final class DecoinPayouts {
         if (nowMs < nextMs || nowMs < transfers.notBeforeMs()) {
             return work;
         }
-        final List<Withdrawal> unpaid = transfers.database().byIndex(this::unpaid);
+        final List<Withdrawal> unpaid = open.list(transfers.database(), nowMs, this::unpaid);
         if (unpaid.isEmpty()) {
             commands.problem(null);
         }

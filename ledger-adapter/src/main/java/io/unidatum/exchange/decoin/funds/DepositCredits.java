@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
@@ -43,14 +44,20 @@ final class DepositCredits {
 
     private final FundsContext context;
     private final TransferService transfers;
+    private final OpenItems open;
     private final ClusterCommands commands;
     private final DepositCover cover;
     private final Map<String, String> unclaimed = new LinkedHashMap<>();
     private long nextMs;
 
-    DepositCredits(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+    DepositCredits(
+            final FundsContext context,
+            final TransferService transfers,
+            final OpenItems open,
+            final ClusterCommands commands) {
         this.context = context;
         this.transfers = transfers;
+        this.open = open;
         this.commands = commands;
         cover = new DepositCover(transfers);
     }
@@ -68,7 +75,7 @@ final class DepositCredits {
             return work;
         }
         nextMs = nowMs + context.pollMs;
-        final List<Due> all = transfers.database().byIndex(this::due);
+        final List<Due> all = open.list(transfers.database(), nowMs, this::due);
         if (all.isEmpty()) {
             commands.problem(null);
         }

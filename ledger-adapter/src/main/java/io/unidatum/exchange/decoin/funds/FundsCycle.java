@@ -1,5 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.custody.WithdrawalChecks;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
 import io.unidatum.exchange.decoin.FundsWork;
@@ -15,6 +16,11 @@ import java.util.stream.Stream;
  * All state derives from PostgreSQL, so it can restart at any point. Confined to the settlement thread.
  */
 final class FundsCycle implements FundsWork {
+    /** Whether any step after the scan has work. Its parameter is the least balance that is swept. */
+    static final String OPEN = OpenItems.WITHDRAWALS + """
+            \sOR EXISTS (SELECT FROM chain_deposits WHERE state = 'pending')
+            OR EXISTS (SELECT FROM settlement_wallets WHERE kind = 'deposit' AND confirmed >= ? AND confirmed > 0)""";
+
     private final TransferService transfers;
     private final ChainScanner scanner;
     private final DepositCredits credits;
@@ -43,15 +49,16 @@ final class FundsCycle implements FundsWork {
         final ClusterCommands refusals = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
         commands = new ClusterCommands[] {deposits, refusals, failures, completions};
         this.transfers = transfers;
+        final OpenItems open = new OpenItems(OPEN, context.pollMs, context.sweepMinimum);
         scanner = new ChainScanner(context, transfers);
-        credits = new DepositCredits(context, transfers, deposits);
+        credits = new DepositCredits(context, transfers, open, deposits);
         history = new PayoutHistory(transfers, context.retryMs);
         checks = new WithdrawalChecks(
-                context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, context.pollMs);
-        payouts = new DecoinPayouts(context, transfers, failures);
-        ends = new WithdrawalFinalizer(context, transfers, completions);
-        sweeps = new Sweeps(context, transfers);
-        blockTrigger = new BlockTrigger(context, transfers);
+                context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, open, context.pollMs);
+        payouts = new DecoinPayouts(context, transfers, open, failures);
+        ends = new WithdrawalFinalizer(context, transfers, open, completions);
+        sweeps = new Sweeps(context, transfers, open);
+        blockTrigger = new BlockTrigger(context, transfers, open);
     }
 
     private static ClusterCommands commands(

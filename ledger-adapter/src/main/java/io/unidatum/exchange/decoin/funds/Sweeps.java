@@ -1,5 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
@@ -18,11 +19,13 @@ final class Sweeps {
 
     private final FundsContext context;
     private final TransferService transfers;
+    private final OpenItems open;
     private long nextMs;
 
-    Sweeps(final FundsContext context, final TransferService transfers) {
+    Sweeps(final FundsContext context, final TransferService transfers, final OpenItems open) {
         this.context = context;
         this.transfers = transfers;
+        this.open = open;
     }
 
     int doWork(final long nowMs, final boolean fundsAreMissing) throws SQLException {
@@ -32,9 +35,10 @@ final class Sweeps {
         nextMs = nowMs + context.pollMs;
         final long minimum = fundsAreMissing ? 1 : context.sweepMinimum;
         int work = 0;
-        final List<Long> unswept = transfers
-                .database()
-                .byIndex(connection -> Sql.list(connection, UNSWEPT, row -> row.getLong(1), minimum));
+        final List<Long> unswept = open.list(
+                transfers.database(),
+                nowMs,
+                connection -> Sql.list(connection, UNSWEPT, row -> row.getLong(1), minimum));
         for (final long account : unswept) {
             final long room = transfers.room();
             if (room > 0 && transfers.sweep(account, room) > 0) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
@@ -32,12 +33,18 @@ final class WithdrawalFinalizer {
 
     private final FundsContext context;
     private final TransferService transfers;
+    private final OpenItems open;
     private final ClusterCommands commands;
     private long nextMs;
 
-    WithdrawalFinalizer(final FundsContext context, final TransferService transfers, final ClusterCommands commands) {
+    WithdrawalFinalizer(
+            final FundsContext context,
+            final TransferService transfers,
+            final OpenItems open,
+            final ClusterCommands commands) {
         this.context = context;
         this.transfers = transfers;
+        this.open = open;
         this.commands = commands;
     }
 
@@ -47,7 +54,7 @@ final class WithdrawalFinalizer {
             return work;
         }
         nextMs = nowMs + context.pollMs;
-        final List<Paid> all = transfers.database().byIndex(this::paid);
+        final List<Paid> all = open.list(transfers.database(), nowMs, this::paid);
         if (all.isEmpty()) {
             commands.problem(null);
         }

@@ -28,6 +28,14 @@ public final class Database {
     }
 
     /**
+     * Returns access without the fence, for reads that only decide whether to start a fenced transaction. The fence
+     * locks a row, so even a transaction that only reads would write to PostgreSQL's log and flush it.
+     */
+    public Database unfenced() {
+        return new Database(dataSource);
+    }
+
+    /**
      * Runs work in a transaction.
      *
      * @return the result, once committed.

@@ -28,6 +28,7 @@ class QueryPlanTest {
                     prepare(statement, "unpaid", "(bigint)", DecoinPayouts.UNPAID);
                     prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text", ""));
                     prepare(statement, "refused", "", String.format(WithdrawalChecks.REFUSED, ""));
+                    prepare(statement, "any_open", "(bigint)", FundsCycle.OPEN);
                     prepare(statement, "unswept", "(bigint)", Sweeps.UNSWEPT);
                     prepare(statement, "due", "(integer, bigint, bigint)", DepositCredits.DUE);
                     prepare(
@@ -36,7 +37,7 @@ class QueryPlanTest {
                             "(bigint, integer, bigint, integer, bigint, bigint)",
                             BlockTrigger.WAITING);
                     statement.execute("EXECUTE paid (1, 1, 1, 1); EXECUTE unpaid (0); EXECUTE unswept (1);"
-                            + " EXECUTE undecided; EXECUTE refused;"
+                            + " EXECUTE undecided; EXECUTE refused; EXECUTE any_open (1);"
                             + " EXECUTE due (1, 1, 1); EXECUTE waiting (6, 1, 1, 1, 1, 6)");
                 }
                 return null;
@@ -52,6 +53,7 @@ class QueryPlanTest {
                     assertThat(mostRows(statement, "paid (1, 100000, 1, 1)")).isLessThan(100);
                     assertThat(mostRows(statement, "unpaid (0)")).isLessThan(100);
                     assertThat(mostRows(statement, "undecided")).isLessThan(100);
+                    assertThat(mostRows(statement, "any_open (1)")).isLessThan(100);
                     assertThat(mostRows(statement, "refused")).isLessThan(100);
                     assertThat(mostRows(statement, "unswept (1)")).isLessThan(100);
                     assertThat(mostRows(statement, "due (1, 1, 1)")).isLessThan(100);
