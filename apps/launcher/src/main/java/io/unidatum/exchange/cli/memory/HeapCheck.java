@@ -3,7 +3,9 @@ package io.unidatum.exchange.cli.memory;
 import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.heap.HeapMonitor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,10 +45,23 @@ public final class HeapCheck {
         monitor.require(model.neededBytes(facts));
     }
 
+    /** Every process asks periodically, and any node that takes part in the cluster knows the capacity. */
+    private List<ProcessReport> askUntilOneIsUp() {
+        final List<ProcessReport> reports = new ArrayList<>();
+        for (final MemberEndpoints member : members) {
+            final ProcessReport report = ProcessReport.fetch("node-" + member.memberId(), member.status());
+            reports.add(report);
+            if (report.health().status() == HealthStatus.UP) {
+                break;
+            }
+        }
+        return reports;
+    }
+
     private void run() {
         long intervalNs = FIRST_INTERVAL_NS;
         while (HeapMonitor.ofProcess().equals(Optional.of(monitor))) {
-            ProcessReport.latestCapacity(ProcessReport.ofNodes(members)).ifPresent(this::onCapacity);
+            ProcessReport.latestCapacity(askUntilOneIsUp()).ifPresent(this::onCapacity);
             LockSupport.parkNanos(intervalNs);
             intervalNs = Math.min(INTERVAL_NS, intervalNs + FIRST_INTERVAL_NS);
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +24,50 @@ record ClusterSurvey(int clusterSize, List<MemberReport> reports) {
         private static final JsonClient CLIENT = new JsonClient(Duration.ofSeconds(1));
     }
 
-    /** Queries every member. Blocks for up to a second per member. */
-    static ClusterSurvey take(final List<MemberEndpoints> members) {
-        final List<MemberReport> reports = new ArrayList<>();
+    /**
+     * Queries every member. Blocks for up to a second per query.
+     *
+     * @param earlier a survey with a leader, which is returned if that leader upholds it; null for none. Only the
+     *     leader is then queried.
+     */
+    static ClusterSurvey take(final List<MemberEndpoints> members, final ClusterSurvey earlier) {
         for (final MemberEndpoints member : members) {
-            try {
-                reports.add(Http.CLIENT.get(member.status(), "/health", MemberReport.class));
-            } catch (final IOException | IllegalArgumentException ex) {
-                LOG.debug("action=history-check member={} reason=\"{}\"", member.memberId(), ex.getMessage());
+            if (earlier != null
+                    && member.memberId() == earlier.leader().memberId()
+                    && query(member).filter(earlier::isUpheldBy).isPresent()) {
+                return earlier;
             }
         }
+        final List<MemberReport> reports = new ArrayList<>();
+        for (final MemberEndpoints member : members) {
+            query(member).ifPresent(reports::add);
+        }
         return new ClusterSurvey(members.size(), reports);
+    }
+
+    private static Optional<MemberReport> query(final MemberEndpoints member) {
+        try {
+            return Optional.of(Http.CLIENT.get(member.status(), "/health", MemberReport.class));
+        } catch (final IOException | IllegalArgumentException ex) {
+            LOG.debug("action=history-check member={} reason=\"{}\"", member.memberId(), ex.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Whether every member has responded and takes part in the leader's term. */
+    boolean isUnanimous() {
+        final MemberReport leader = leader();
+        return leader != null
+                && reports.size() == clusterSize
+                && reports.stream().allMatch(report -> sharesHistory(report.memberId(), leader.term()));
+    }
+
+    /** Whether a later report shows that this survey's leader still leads, and has added nothing to its journal. */
+    boolean isUpheldBy(final MemberReport later) {
+        final MemberReport leader = leader();
+        return later.claimsLeadership()
+                && later.term() == leader.term()
+                && later.journalEnd().equals(leader.journalEnd());
     }
 
     /**

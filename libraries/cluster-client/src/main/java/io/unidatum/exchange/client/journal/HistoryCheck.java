@@ -3,7 +3,7 @@ package io.unidatum.exchange.client.journal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
  * every second while it receives nothing. All that it has read was committed before the survey began. A leader that a
  * majority still follows, and that has executed its committed log, must therefore have it too. A timeout alone never
  * causes a fault: without such a leader, the check is inconclusive.
+ *
+ * <p>Once the reader has reached the end of a healthy cluster's journal, most surveys ask only the leader whether
+ * anything has changed. A leader that loses its majority steps down, so that is noticed too.
  *
  * <p>Confined to the reader's thread; never blocks.
  */
@@ -31,7 +34,10 @@ final class HistoryCheck {
 
     private static final int LEADERLESS_SURVEYS_TO_WARN = 30;
 
-    private final Supplier<CompletableFuture<ClusterSurvey>> surveys;
+    /** How often in a row the leader alone may uphold a survey. */
+    private static final int MAX_UPHELD = 9;
+
+    private final Function<ClusterSurvey, CompletableFuture<ClusterSurvey>> surveys;
     private final FrameChain delivered;
     private final JournalPoint stored;
     private CompletableFuture<ClusterSurvey> pending;
@@ -39,6 +45,7 @@ final class HistoryCheck {
     private long lastSequence;
     private int contradictions;
     private int leaderlessSurveys;
+    private int upheld;
     private ClusterSurvey survey;
     private MemberReport leader;
     private JournalFault fault;
@@ -46,12 +53,12 @@ final class HistoryCheck {
     /**
      * Creates the check.
      *
-     * @param surveys starts a survey in the background.
+     * @param surveys starts a survey in the background, given the one that the leader alone may uphold, or null.
      * @param delivered how far the reader has read; the reader advances it.
      * @param stored see {@link JournalHandler#storedPoint()}.
      */
     HistoryCheck(
-            final Supplier<CompletableFuture<ClusterSurvey>> surveys,
+            final Function<ClusterSurvey, CompletableFuture<ClusterSurvey>> surveys,
             final FrameChain delivered,
             final JournalPoint stored,
             final long nowNs) {
@@ -76,7 +83,7 @@ final class HistoryCheck {
             if (nowNs - nextSurveyNs >= 0 && delivered.isPositionKnown()) {
                 nextSurveyNs = nowNs + INTERVAL_NS;
                 if (!noteProgress() || !isConfirmed(memberIds)) {
-                    pending = surveys.get();
+                    pending = surveys.apply(mayBeUpheld() ? survey : null);
                 }
             }
             return false;
@@ -130,7 +137,13 @@ final class HistoryCheck {
         return true;
     }
 
+    /** A survey that contradicts the reader is never reused, because only a majority can prove a fault. */
+    private boolean mayBeUpheld() {
+        return leader != null && upheld < MAX_UPHELD && held().equals(leader.journalEnd()) && survey.isUnanimous();
+    }
+
     private void onSurvey(final ClusterSurvey latest) {
+        upheld = latest == survey ? upheld + 1 : 0;
         final MemberReport previous = leader;
         survey = latest;
         leader = latest.leader();

@@ -67,7 +67,7 @@ public final class JournalReader implements Agent, AutoCloseable {
             retryAtNs[i] = nextAeronNs;
         }
         this.history = new HistoryCheck(
-                () -> CompletableFuture.supplyAsync(() -> ClusterSurvey.take(ctx.members), surveyThread),
+                earlier -> CompletableFuture.supplyAsync(() -> ClusterSurvey.take(ctx.members, earlier), surveyThread),
                 merge.delivered(),
                 ctx.handler.storedPoint(),
                 nextAeronNs);

@@ -90,14 +90,33 @@ class HistoryCheckTest {
         assertThat(check.fault()).isNull();
     }
 
+    @Test
+    void shouldAskMostlyTheLeaderAloneUntilSomethingChanges() {
+        survey(15, leader(READ), follower(1, 5), follower(2, 5));
+        assertThat(surveys).isEqualTo(2);
+
+        assertThat(survey(1, leader(LATER), follower(1, 4), follower(2, 5))).isTrue();
+        assertThat(check.followsLeader(1)).isFalse();
+    }
+
+    @Test
+    void shouldAskEveryMemberWhileOneIsMissingOrTheLeaderContradictsTheReader() {
+        survey(3, leader(READ), follower(1, 5));
+        survey(2, leader(EARLIER), follower(1, 5), follower(2, 5));
+        assertThat(surveys).isEqualTo(5);
+    }
+
     private HistoryCheck check(final JournalPoint stored) {
         delivered.set(READ);
         return new HistoryCheck(this::startSurvey, delivered, stored, nowNs);
     }
 
-    private CompletableFuture<ClusterSurvey> startSurvey() {
+    private CompletableFuture<ClusterSurvey> startSurvey(final ClusterSurvey earlier) {
+        if (earlier != null && earlier.isUpheldBy(survey.reports().get(0))) {
+            return CompletableFuture.completedFuture(earlier);
+        }
         surveys++;
-        return CompletableFuture.completedFuture(survey);
+        return CompletableFuture.completedFuture(new ClusterSurvey(3, survey.reports()));
     }
 
     private boolean survey(final int times, final MemberReport... reports) {

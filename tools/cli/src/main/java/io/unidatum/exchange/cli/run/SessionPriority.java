@@ -4,6 +4,8 @@ import io.unidatum.exchange.cli.running.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Scanner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +23,18 @@ final class SessionPriority {
      * session, and Linux limits the rate of these changes for users other than root.
      */
     static void applyWithChildren(final ProcessHandle parent) {
-        if (tryApply(parent)) {
-            parent.children().forEach(SessionPriority::tryApply);
+        if (tryApply(parent.pid())) {
+            children(parent).forEach(SessionPriority::tryApply);
+        }
+    }
+
+    /** Prefers the kernel's list of the main thread's children, because Java reads the status of every process. */
+    private static List<Long> children(final ProcessHandle parent) {
+        final String pid = Long.toString(parent.pid());
+        try (Scanner pids = new Scanner(Files.readString(Path.of("/proc", pid, "task", pid, "children")))) {
+            return pids.tokens().map(Long::valueOf).toList();
+        } catch (final IOException ex) {
+            return parent.children().map(ProcessHandle::pid).toList();
         }
     }
 
@@ -49,11 +61,11 @@ final class SessionPriority {
         return true;
     }
 
-    private static boolean tryApply(final ProcessHandle process) {
+    private static boolean tryApply(final long pid) {
         try {
-            return apply(Path.of("/proc", Long.toString(process.pid())));
+            return apply(Path.of("/proc", Long.toString(pid)));
         } catch (final IOException ex) {
-            LOGGER.debug("event=priority_unchanged pid={}", process.pid(), ex);
+            LOGGER.debug("event=priority_unchanged pid={}", pid, ex);
             return false;
         }
     }
