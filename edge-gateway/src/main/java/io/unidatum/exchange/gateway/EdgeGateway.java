@@ -4,6 +4,8 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.account.MissedFills;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.core.funds.LedgerClient;
@@ -134,6 +136,11 @@ public final class EdgeGateway implements AutoCloseable {
         return views.readModel();
     }
 
+    /** Exposed for tests that make the view skip events. */
+    AccountFeed feed() {
+        return views.feed();
+    }
+
     private void start() {
         warnOfInsecureSettings();
         final Vertx vertx = parts.keep(vertx(), part -> StartedParts.await(part.close(), "closing Vert.x"));
@@ -170,7 +177,7 @@ public final class EdgeGateway implements AutoCloseable {
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
-        startBinary(vertx, core, views, trading, metrics);
+        startBinary(vertx, client, core, views, trading, metrics);
         final ClientIdAliases aliases = parts.keep(new ClientIdAliases(core, aliasDatabase()));
         fix.open(vertx, parts, views, trading, core, aliases, webSocket::loop, channels);
         hub.listen(new SnapshotTrades(history, views.instruments(), this::onMarketLoop));
@@ -266,7 +273,12 @@ public final class EdgeGateway implements AutoCloseable {
     }
 
     private void startBinary(
-            final Vertx vertx, final Core core, final Views views, final Trading trading, final Metrics metrics) {
+            final Vertx vertx,
+            final ClusterClient client,
+            final Core core,
+            final Views views,
+            final Trading trading,
+            final Metrics metrics) {
         if (!isBinaryServed()) {
             return;
         }
@@ -276,8 +288,10 @@ public final class EdgeGateway implements AutoCloseable {
                 ctx.limits.windowSize,
                 ctx.accountOrdersPerSecond(),
                 new BinaryVerticle.Parts(
-                        views.readModel(),
+                        core,
                         views.feed(),
+                        new MissedFills(views.history(), views.instruments()),
+                        client::status,
                         trading.keys(),
                         trading.testAccounts(),
                         trading.sender(),

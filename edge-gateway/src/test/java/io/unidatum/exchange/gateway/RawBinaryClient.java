@@ -110,22 +110,25 @@ final class RawBinaryClient implements Closeable {
 
     /** Returns the next message other than a heartbeat, or null if the connection was closed. */
     Message next() {
+        Message message;
+        do {
+            message = nextOrHeartbeat();
+        } while (message != null && message.templateId() == HeartbeatDecoder.TEMPLATE_ID);
+        return message;
+    }
+
+    /** Returns the next message, or null if the connection was closed. */
+    Message nextOrHeartbeat() {
         try {
-            while (true) {
-                final int length = in.readInt() - SimpleOpenFraming.HEADER_LENGTH;
-                final int type = in.readUnsignedShort();
-                if (type != SimpleOpenFraming.SBE_LITTLE_ENDIAN) {
-                    throw new IllegalStateException("encoding type " + type);
-                }
-                final byte[] bytes = new byte[length];
-                in.readFully(bytes);
-                final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-                final int templateId =
-                        new MessageHeaderDecoder().wrap(buffer, 0).templateId();
-                if (templateId != HeartbeatDecoder.TEMPLATE_ID) {
-                    return new Message(templateId, buffer);
-                }
+            final int length = in.readInt() - SimpleOpenFraming.HEADER_LENGTH;
+            final int type = in.readUnsignedShort();
+            if (type != SimpleOpenFraming.SBE_LITTLE_ENDIAN) {
+                throw new IllegalStateException("encoding type " + type);
             }
+            final byte[] bytes = new byte[length];
+            in.readFully(bytes);
+            final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+            return new Message(new MessageHeaderDecoder().wrap(buffer, 0).templateId(), buffer);
         } catch (final EOFException | SocketException ex) {
             return null;
         } catch (final IOException ex) {

@@ -45,6 +45,9 @@ public class AccountFeed implements ExchangeViewListener {
      */
     private final Long2ObjectHashMap<AccountListener[]> followers = new Long2ObjectHashMap<>();
 
+    /** Spares every event the lock while nobody is subscribed, as at a gateway that serves only the binary port. */
+    private volatile boolean hasFollowers;
+
     private Recorder recorder;
     private ExchangeView view;
     /**
@@ -76,6 +79,7 @@ public class AccountFeed implements ExchangeViewListener {
         final AccountListener[] present = find(account);
         if (!List.of(present).contains(listener)) {
             followers.put(account, ArrayUtil.add(present, listener));
+            hasFollowers = true;
         }
     }
 
@@ -84,6 +88,7 @@ public class AccountFeed implements ExchangeViewListener {
         final AccountListener[] others = ArrayUtil.remove(find(account), listener);
         if (others.length == 0) {
             followers.remove(account);
+            hasFollowers = !followers.isEmpty();
         } else {
             followers.put(account, others);
         }
@@ -205,6 +210,13 @@ public class AccountFeed implements ExchangeViewListener {
     }
 
     @Override
+    public void onRested(final OrderView order) {
+        if (recorder != null) {
+            recorder.onRested(order);
+        }
+    }
+
+    @Override
     public void onFill(final OrderView order, final FillView fill) {
         if (recorder != null) {
             recorder.onFill(order, fill);
@@ -299,6 +311,9 @@ public class AccountFeed implements ExchangeViewListener {
 
     @Override
     public void onDeadManTimer(final AccountView account) {
+        if (recorder != null) {
+            recorder.onDeadManTimer(account);
+        }
         for (final AccountListener follower : followersOf(account.account())) {
             follower.onDeadManTimer(account(account.account()));
         }
@@ -348,7 +363,7 @@ public class AccountFeed implements ExchangeViewListener {
     }
 
     private AccountListener[] followersOf(final long account) {
-        final AccountListener[] own = find(account);
+        final AccountListener[] own = hasFollowers ? find(account) : NO_LISTENERS;
         Collections.addAll(notifiedInCommand, own);
         return own;
     }

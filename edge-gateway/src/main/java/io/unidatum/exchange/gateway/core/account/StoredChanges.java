@@ -44,7 +44,8 @@ public final class StoredChanges {
         }
     }
 
-    record Page(List<AccountChange> changes, Cursor next) {}
+    /** {@code isArchived} says that the page is empty because its changes have been moved out of the database. */
+    record Page(List<AccountChange> changes, Cursor next, boolean isArchived) {}
 
     /**
      * Reads the next page, retrying until PostgreSQL is available and has caught up.
@@ -52,8 +53,13 @@ public final class StoredChanges {
      * @return all changes between the cursor and the start of the following page.
      */
     CompletableFuture<Page> read(final Set<Long> accounts, final Cursor cursor, final long until) {
-        return history.retryUntilSuccess(() -> history.query(
-                new History.Need(until, TIMEOUT), connection -> read(connection, accounts, cursor, until)));
+        return history.retryUntilSuccess(() -> readOnce(accounts, cursor, until, TIMEOUT));
+    }
+
+    /** Reads the next page, or fails if PostgreSQL is unavailable or does not catch up in time. */
+    CompletableFuture<Page> readOnce(
+            final Set<Long> accounts, final Cursor cursor, final long until, final Duration wait) {
+        return history.query(new History.Need(until, wait), connection -> read(connection, accounts, cursor, until));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)
@@ -62,7 +68,7 @@ public final class StoredChanges {
         if (cursor.after() < archived) {
             // Orders cannot be reconstructed from the few rows that an archived period leaves behind.
             LOGGER.warn("event=replay_skips_archive accounts={} after={} until={}", accounts, cursor.after(), archived);
-            return new Page(List.of(), new Cursor(Math.min(archived, until)));
+            return new Page(List.of(), new Cursor(Math.min(archived, until)), true);
         }
         final Cursor from = cursor.firstOrder() > 0
                 ? cursor
@@ -78,7 +84,7 @@ public final class StoredChanges {
         final List<AccountChange> changes = new ArrayList<>(orders.replay(connection, steps.steps(), from.after()));
         funds.stream().filter(funding -> funding.sequence() <= steps.until()).forEach(changes::add);
         changes.sort(Comparator.comparingLong(AccountChange::position));
-        return new Page(changes, steps.next(from));
+        return new Page(changes, steps.next(from), false);
     }
 
     /** Returns the lowest id such that all rows from that id upwards are after the given sequence. */

@@ -241,7 +241,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
      * Returns an upper bound on the sequence of the last fill. The funds sequence covers fills that predate the state
      * image.
      */
-    static long lastFill(final AccountView owner) {
+    public static long lastFill(final AccountView owner) {
         return Math.max(owner.fundsSequence(), owner.fillSequence());
     }
 

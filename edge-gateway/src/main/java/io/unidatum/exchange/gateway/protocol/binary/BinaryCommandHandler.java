@@ -2,14 +2,20 @@ package io.unidatum.exchange.gateway.protocol.binary;
 
 import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
+import io.unidatum.exchange.gateway.core.orders.LevelResults;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.protocol.RejectMemory;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.NumberedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * outcomes. Confined to the binary port's event loop.
  */
 final class BinaryCommandHandler {
+    private final BinaryVerticle server;
     private final CommandSender sender;
     private final MinNotionalRule minNotional;
     private final ReadModel readModel;
@@ -25,16 +32,23 @@ final class BinaryCommandHandler {
     private final int maxInFlight;
     private final CommandGate gate = new CommandGate();
     private final NumberedEnvelope envelope = new NumberedEnvelope();
+    private final ReportedQuote.Reader quotes = new ReportedQuote.Reader();
     private final PendingResponse[] taken = new PendingResponse[CommandRules.MAX_BATCH_COMMANDS];
+    private final Consumer<PendingResponse> onResponse = this::onResponse;
+    private long drainedNs;
+    private long promisedAccount;
+    private long promisedSequence;
 
     BinaryCommandHandler(
+            final BinaryVerticle server,
             final BinaryVerticle.Parts parts,
             final ResponseQueue responses,
             final BinaryCounters counters,
             final int maxInFlight) {
+        this.server = server;
         this.sender = parts.sender();
         this.minNotional = parts.minNotional();
-        this.readModel = parts.readModel();
+        this.readModel = parts.core().readModel();
         this.responses = responses;
         this.counters = counters;
         this.maxInFlight = maxInFlight;
@@ -54,19 +68,30 @@ final class BinaryCommandHandler {
         return onCommand(session, buffer, offset + envelope.length(), length - envelope.length(), true);
     }
 
-    void onResponse(final PendingResponse response) {
+    /** Queues the completed responses for their sessions, which must be flushed afterwards. */
+    void drainResponses() {
+        drainedNs = System.nanoTime();
+        responses.drain(onResponse);
+        publishPromise();
+    }
+
+    private void onResponse(final PendingResponse response) {
         final BinarySession session = response.session;
         session.inFlight--;
         if (response.failure == null) {
-            final RejectReason reason = response.rejectReason();
-            counters.onOutcome(reason, System.nanoTime() - response.startedNs);
+            final CommandOutcomeDecoder outcome = response.outcome();
+            final RejectReason reason = outcome.rejectReason();
+            counters.onOutcome(reason, drainedNs - response.startedNs);
             if (!response.isNumbered && sendAsReject(response, reason)) {
                 return;
             }
             session.send(response.frame, 0, PendingResponse.FRAME_LENGTH);
-            final long sequence = response.lastSequence();
-            if (sequence != 0) {
-                readModel.expect(response.account(), sequence);
+            promise(outcome.account(), outcome.lastSequence());
+            // A reused request id or number gets the outcome of the first command, whatever its kind.
+            if (response.quote != null
+                    && reason == RejectReason.NONE
+                    && outcome.commandTemplateId() == MassQuoteDecoder.TEMPLATE_ID) {
+                reportLevels(response);
             }
             return;
         }
@@ -77,6 +102,46 @@ final class BinaryCommandHandler {
                     case IN_DOUBT -> RejectCode.IN_DOUBT;
                 };
         session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
+    }
+
+    /** Outcomes come in runs of one account, so the read model is told only of each run's highest sequence. */
+    private void promise(final long account, final long sequence) {
+        if (account != promisedAccount) {
+            publishPromise();
+            promisedAccount = account;
+        }
+        promisedSequence = Math.max(promisedSequence, sequence);
+    }
+
+    private void publishPromise() {
+        if (promisedSequence != 0) {
+            readModel.expect(promisedAccount, promisedSequence);
+            promisedSequence = 0;
+        }
+    }
+
+    private void reportLevels(final PendingResponse response) {
+        // The response returns to its pool before the results may be known.
+        final BinarySession session = response.session;
+        final long requestIdHigh = response.requestIdHigh;
+        final long requestIdLow = response.requestIdLow;
+        final int instrumentId = response.quote.instrumentId();
+        final CompletableFuture<LevelResults> found = LevelResults.of(
+                readModel,
+                session.caller.account(),
+                instrumentId,
+                response.quote.levels(),
+                QuoteSummary.of(response.outcome()));
+        final Consumer<LevelResults> send = results -> {
+            session.quoteResultsDue--;
+            session.sendEncoded(server.messages().quoteResults(requestIdHigh, requestIdLow, instrumentId, results));
+        };
+        session.quoteResultsDue++;
+        if (found.isDone()) {
+            send.accept(found.join());
+        } else {
+            found.thenAccept(results -> server.onLoop(() -> send.accept(results)));
+        }
     }
 
     private boolean onCommand(
@@ -182,16 +247,16 @@ final class BinaryCommandHandler {
             final int length,
             final boolean isNumbered) {
         final int count = gate.commands();
-        if (!session.admit(count)) {
+        final boolean reducesRisk = gate.reducesRisk();
+        if (!session.admit(count, reducesRisk)) {
             return RejectCode.RATE_LIMITED;
         }
-        if (session.inFlight + count > maxInFlight) {
+        if (isWindowFull(session, count, reducesRisk)) {
             return RejectCode.WINDOW_FULL;
         }
-        if (!responses.take(taken, count, gate.orders() > 0)) {
+        if (!responses.take(taken, count, reducesRisk)) {
             return RejectCode.OVERLOADED;
         }
-        final long nowNs = System.nanoTime();
         final boolean isBatch = CommandGate.templateId(buffer, offset) == BatchDecoder.TEMPLATE_ID;
         int position = isBatch ? CommandGate.firstInner(offset) : offset;
         final int first = position;
@@ -203,7 +268,8 @@ final class BinaryCommandHandler {
             response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
             response.requestIdLow = CommandGate.requestIdLow(buffer, position);
             response.templateId = CommandGate.templateId(buffer, position);
-            response.startedNs = nowNs;
+            response.startedNs = session.lastReadNs;
+            response.quote = quotes.read(buffer, position);
             response.isNumbered = isNumbered;
             if (isNumbered) {
                 CommandGate.requestId(buffer, position, envelope.epoch(), envelope.number() + i);
@@ -228,6 +294,12 @@ final class BinaryCommandHandler {
             case RATE_LIMITED -> RejectCode.RATE_LIMITED;
             case OVERLOADED -> RejectCode.OVERLOADED;
         };
+    }
+
+    private boolean isWindowFull(final BinarySession session, final int count, final boolean reducesRisk) {
+        return reducesRisk
+                ? session.inFlight + count > 2 * maxInFlight
+                : session.inFlight + count > maxInFlight || session.quoteResultsDue > maxInFlight;
     }
 
     /** Rejects each command of a batch individually, because clients wait for a response per request id. */

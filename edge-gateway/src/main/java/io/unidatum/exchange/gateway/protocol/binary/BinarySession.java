@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.binary;
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.ConnectionHandle;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
@@ -12,8 +13,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.util.List;
 
 /** The state and buffers of one client connection. Confined to the binary port's event loop. */
 final class BinarySession {
@@ -24,7 +27,8 @@ final class BinarySession {
     private static final int MAX_LOGON_LENGTH =
             SimpleOpenFraming.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + LogonDecoder.BLOCK_LENGTH + 128;
 
-    private static final int FLUSH_LENGTH = 4_096;
+    private static final int MIN_BUFFER_LENGTH = 256;
+    private static final int MAX_BUFFER_LENGTH = 32 * 1024;
 
     final byte[] serverNonce;
     final ClientChannel channel;
@@ -32,6 +36,13 @@ final class BinarySession {
     long lastReadNs = connectedNs;
     long nextHeartbeatNs;
     int inFlight;
+    int queriesInFlight;
+
+    /** The number of accepted mass quotes whose results for each level are still being looked up. */
+    int quoteResultsDue;
+
+    /** The version of the session schema in the header of the client's Logon. */
+    int schemaVersion;
 
     /** The authenticated caller; null before logon. */
     Caller caller;
@@ -40,8 +51,16 @@ final class BinarySession {
     ConnectionHandle hold;
 
     long connectionId;
-    long eventsAfter = -1;
     int heartbeatMs;
+
+    /** The sequence after which the stream of private events has last started; 0 for a snapshot, and -1 for none. */
+    long eventsAfter = -1;
+
+    /** Whether the last heartbeat was flagged as stale. */
+    boolean isStale;
+
+    /** The markets as the client knows them; null unless it has subscribed to their changes. */
+    List<Instrument> markets;
 
     /** True once the initial snapshot or replay has been sent, so that live events may follow. */
     boolean isStreaming;
@@ -55,8 +74,10 @@ final class BinarySession {
     private final ProxyHeader proxyHeader;
     private final int queueBytes;
     private final Bucket commands;
+    private final Bucket riskReserve;
     private State state = State.CONNECTED;
-    private Buffer out = Buffer.buffer(FLUSH_LENGTH);
+    private Buffer out = Buffer.buffer(MIN_BUFFER_LENGTH);
+    private Future<Void> lastWrite = Future.succeededFuture();
     private long written;
     private long drained;
     private long allowedUntil;
@@ -83,6 +104,7 @@ final class BinarySession {
         this.proxyHeader = new ProxyHeader(settings.tlsByProxy);
         this.queueBytes = settings.queueBytes;
         this.commands = Sockets.perSecond(settings.maxCommandsPerSecond);
+        this.riskReserve = Sockets.perSecond(settings.maxCommandsPerSecond);
     }
 
     String address() {
@@ -119,9 +141,12 @@ final class BinarySession {
         }
     }
 
-    /** Charges commands to the session's rate limit. Returns false if they would exceed it. */
-    boolean admit(final int count) {
-        return commands.tryConsume(count);
+    /**
+     * Charges commands to the session's rate limit. Returns false if they would exceed it. Those that reduce risk have
+     * a second allowance of the same size, which no others can use up.
+     */
+    boolean admit(final int count, final boolean reducesRisk) {
+        return commands.tryConsume(count) || reducesRisk && riskReserve.tryConsume(count);
     }
 
     /** Queues a frame for the next flush, and disconnects the client if its backlog exceeds the limit. */
@@ -145,10 +170,16 @@ final class BinarySession {
         send(server.messages().frame(), 0, length);
     }
 
-    /** Sends a snapshot or replay, which is exempt from the slow-consumer limit. */
-    void sendAll(final byte[] frames) {
-        allowedUntil = written + out.length() + frames.length + queueBytes;
-        send(frames, 0, frames.length);
+    /**
+     * Sends a snapshot, a replay or a query's result, which is exempt from the slow-consumer limit.
+     *
+     * @return a future that completes when the frames have left the gateway, or the connection has ended.
+     */
+    Future<Void> sendAll(final Frames frames) {
+        allowedUntil = written + out.length() + frames.length() + queueBytes;
+        send(frames.bytes(), 0, frames.length());
+        flush();
+        return lastWrite;
     }
 
     void flush() {
@@ -158,8 +189,10 @@ final class BinarySession {
         }
         final int length = out.length();
         written += length;
-        channel.track(socket.write(out), length).onComplete(done -> drained += length);
-        out = Buffer.buffer(FLUSH_LENGTH);
+        lastWrite = channel.track(socket.write(out), length).onComplete(done -> drained += length);
+        // The socket keeps the buffer. The next flush is probably as long, so this one's size avoids growing by
+        // copying.
+        out = Buffer.buffer(Math.max(MIN_BUFFER_LENGTH, Math.min(length, MAX_BUFFER_LENGTH)));
     }
 
     /** Rejects a message and closes the connection. */
@@ -193,7 +226,7 @@ final class BinarySession {
         end(LogoutReason.REJECTED, code.name());
     }
 
-    private void reject(
+    void reject(
             final RejectCode code,
             final int templateId,
             final long requestIdHigh,

@@ -1,12 +1,16 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import io.unidatum.exchange.client.ClusterClientStatus;
+import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.account.MissedFills;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
@@ -56,9 +60,10 @@ public final class BinaryVerticle extends VerticleBase {
     private final ClientChannels channels;
     private final SocketQuota pendingQuota;
     private final SocketQuota sessionQuota;
-    private final PrivateEvents events;
+    private final EventStreams streams;
+    private final ClusterWatch cluster;
+    private final BinaryQueries queries;
     private final int maxOrdersPerSecond;
-    private final ResponseQueue responses;
     private final BinaryCounters counters;
     private final BinaryCommandHandler commands;
     private final LogonHandler logons;
@@ -71,14 +76,16 @@ public final class BinaryVerticle extends VerticleBase {
     private final List<BinarySession> dirty = new ArrayList<>();
     private Context loop;
     private NetServer server;
-    private long eventsThrough;
+    private long shortestHeartbeatNs = Long.MAX_VALUE;
     private volatile int port;
     private volatile int sessions;
 
     /** Dependencies shared by all sessions. */
     public record Parts(
-            ReadModel readModel,
+            Core core,
             AccountFeed feed,
+            MissedFills missedFills,
+            Supplier<ClusterClientStatus> clusterStatus,
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
@@ -108,14 +115,17 @@ public final class BinaryVerticle extends VerticleBase {
         this.channels = parts.channels();
         this.pendingQuota = channels.quota("binary_pending", settings.maxSessions);
         this.sessionQuota = channels.quota("binary", settings.maxSessions);
-        this.events = new PrivateEvents(
-                parts.feed(), settings.replayBytes, batch -> loop.runOnContext(done -> onEvents(batch)));
+        final ReadModel readModel = parts.core().readModel();
+        this.streams = new EventStreams(this, parts, settings.replayBytes);
+        this.cluster = new ClusterWatch(parts.clusterStatus(), () -> isCurrent(readModel), readModel::journalEnd);
+        this.queries = new BinaryQueries(this, parts.core());
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // Leave half of the window to the other protocols, so that market makers cannot starve them.
-        this.responses = new ResponseQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
+        final ResponseQueue responses =
+                new ResponseQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, responses::inFlight);
-        this.commands = new BinaryCommandHandler(parts, responses, counters, settings.maxInFlight);
-        this.logons = new LogonHandler(this, parts, events);
+        this.commands = new BinaryCommandHandler(this, parts, responses, counters, settings.maxInFlight);
+        this.logons = new LogonHandler(this, parts, streams);
         this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions, channels);
     }
 
@@ -170,6 +180,12 @@ public final class BinaryVerticle extends VerticleBase {
             session.isDirty = true;
             dirty.add(session);
         }
+    }
+
+    /** Whether every heartbeat would now be flagged as stale. */
+    boolean hasLostCluster() {
+        cluster.poll(System.nanoTime(), shortestHeartbeatNs);
+        return cluster.isLost();
     }
 
     /** Counts a new session of an account if the limits allow it. */
@@ -270,6 +286,9 @@ public final class BinaryVerticle extends VerticleBase {
             logons.onLogout(session);
             return true;
         }
+        if (isWhole && queries.onMessage(session, buffer, offset)) {
+            return session.isActive();
+        }
         session.refuse(RejectCode.BAD_MESSAGE, header.templateId());
         return false;
     }
@@ -283,9 +302,7 @@ public final class BinaryVerticle extends VerticleBase {
             final long account = session.caller.account();
             final List<BinarySession> own = byAccount.get(account);
             own.remove(session);
-            if (own.stream().noneMatch(other -> other.eventsAfter >= 0)) {
-                events.end(account);
-            }
+            streams.onClosed(session);
             if (own.isEmpty()) {
                 byAccount.remove(account);
             }
@@ -296,40 +313,18 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private void drain() {
-        responses.drain(commands::onResponse);
+        commands.drainResponses();
         flush();
-    }
-
-    private void onEvents(final EventBatch batch) {
-        for (final EventBatch.AccountFrames frames : batch.accounts()) {
-            if (frames.areEventsMissing) {
-                endStreams(frames.account);
-                continue;
-            }
-            final byte[] bytes = frames.bytes.toByteArray();
-            final List<BinarySession> own = byAccount.getOrDefault(frames.account, List.of());
-            for (int i = 0; i < own.size(); i++) {
-                if (own.get(i).isStreaming) {
-                    own.get(i).send(bytes, 0, bytes.length);
-                    counters.onEvents(frames.events);
-                }
-            }
-        }
-        eventsThrough = batch.sequence();
-        flush();
-    }
-
-    private void endStreams(final long account) {
-        for (final BinarySession session : List.copyOf(byAccount.getOrDefault(account, List.of()))) {
-            if (session.isStreaming) {
-                session.end(LogoutReason.EVENTS_UNAVAILABLE, "this gateway has skipped events: log on again");
-            }
-        }
     }
 
     private void onTick() {
         final long nowNs = System.nanoTime();
         final long logonNs = settings.logonTimeout.toNanos();
+        cluster.poll(nowNs, shortestHeartbeatNs);
+        if (!cluster.isLost()) {
+            streams.continueInterrupted();
+        }
+        shortestHeartbeatNs = Long.MAX_VALUE;
         for (final BinarySession session : List.copyOf(sockets)) {
             switch (session.state()) {
                 case CONNECTED, LOGGING_ON -> {
@@ -348,14 +343,23 @@ public final class BinaryVerticle extends VerticleBase {
 
     private void keepAlive(final BinarySession session, final long nowNs) {
         final long intervalNs = TimeUnit.MILLISECONDS.toNanos(session.heartbeatMs);
+        final boolean isStale = cluster.isStale(nowNs, intervalNs);
+        shortestHeartbeatNs = Math.min(shortestHeartbeatNs, intervalNs);
+        queries.sendChangedMarkets(session);
         if (nowNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
             session.end(LogoutReason.HEARTBEAT_TIMEOUT, "silent for three heartbeat intervals");
         } else if (!keys.isUnchanged(session.caller)) {
             session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");
-        } else if (nowNs - session.nextHeartbeatNs >= 0) {
+        } else if (nowNs - session.nextHeartbeatNs >= 0 || isStale != session.isStale) {
+            session.isStale = isStale;
             session.nextHeartbeatNs = nowNs + intervalNs;
-            session.sendEncoded(messages.heartbeat(sender.clusterTimeNs(), session.isStreaming ? eventsThrough : 0));
+            session.sendEncoded(messages.heartbeat(sender.clusterTimeNs(), streams.sentThrough(session), isStale));
         }
+    }
+
+    private static boolean isCurrent(final ReadModel readModel) {
+        final ReadModelStatus status = readModel.status();
+        return status.ready() && status.connected() && readModel.lateness() == null;
     }
 
     private void flush() {

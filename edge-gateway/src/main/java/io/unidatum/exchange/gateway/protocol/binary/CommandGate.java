@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -32,15 +33,15 @@ final class CommandGate {
     static final int MIN_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
     /** Maximum message length: a full batch. */
-    static final int MAX_MESSAGE_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH
-            + BatchDecoder.BLOCK_LENGTH
-            + CommandRules.MAX_BATCH_COMMANDS * CommandRules.MAX_FIXED_LENGTH;
+    static final int MAX_MESSAGE_LENGTH =
+            MessageHeaderDecoder.ENCODED_LENGTH + BatchDecoder.BLOCK_LENGTH + CommandRules.MAX_BATCH_LENGTH;
 
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int FIRST_INNER = BLOCK + BatchDecoder.BLOCK_LENGTH;
 
     private int commands;
     private int orders;
+    private boolean reducesRisk;
     private long validUntil;
 
     /**
@@ -85,7 +86,8 @@ final class CommandGate {
         if (form != RejectCode.NULL_VAL || templateId == BatchDecoder.TEMPLATE_ID) {
             return form;
         }
-        orders = CommandRules.isOrder(templateId) ? 1 : 0;
+        reducesRisk = RiskReduction.appliesTo(buffer, offset);
+        orders = !reducesRisk && CommandRules.isOrder(templateId) ? 1 : 0;
         validUntil = validUntil(buffer, offset);
         return header(buffer, offset);
     }
@@ -100,6 +102,11 @@ final class CommandGate {
         return orders;
     }
 
+    /** Whether every command of the last valid message reduces risk. */
+    boolean reducesRisk() {
+        return reducesRisk;
+    }
+
     /** Returns the latest validUntil in the last inspected message, in ns. */
     long validUntil() {
         return validUntil;
@@ -110,9 +117,9 @@ final class CommandGate {
         return offset + FIRST_INNER;
     }
 
-    /** Returns the length of a command within a validated batch. */
+    /** Returns the length of a command within a validated batch, including the levels of a mass quote. */
     static int innerLength(final MutableDirectBuffer buffer, final int offset) {
-        return BLOCK + blockLength(buffer, offset);
+        return CommandRules.lengthInBatch(buffer, offset, buffer.capacity() - offset);
     }
 
     static int templateId(final MutableDirectBuffer buffer, final int offset) {
@@ -175,11 +182,12 @@ final class CommandGate {
                 return RejectCode.MALFORMED_BATCH;
             }
             final int templateId = templateId(buffer, position);
-            final int innerLength = innerLength(buffer, position);
+            final int innerLength = CommandRules.lengthInBatch(buffer, position, end - position);
             if (schemaId(buffer, position) != BatchDecoder.SCHEMA_ID
                     || !CommandRules.mayBeInBatch(templateId)
                     || innerLength < MIN_LENGTH
-                    || innerLength > Math.min(CommandRules.MAX_FIXED_LENGTH, end - position)) {
+                    || innerLength > CommandRules.maxLengthInBatch(templateId)
+                    || blockLength(buffer, position) < CommandHeaderDecoder.ENCODED_LENGTH) {
                 return RejectCode.MALFORMED_BATCH;
             }
             final RejectCode header = header(buffer, position);
@@ -187,7 +195,8 @@ final class CommandGate {
                 return header;
             }
             latest = Math.max(latest, validUntil(buffer, position));
-            counted += CommandRules.isOrder(templateId) ? 1 : 0;
+            // Every command that may be in a batch either places or changes orders, or reduces risk.
+            counted += RiskReduction.appliesTo(buffer, position) ? 0 : 1;
             position += innerLength;
             found++;
         }
@@ -196,6 +205,7 @@ final class CommandGate {
         }
         commands = found;
         orders = counted;
+        reducesRisk = counted == 0;
         validUntil = latest;
         return RejectCode.NULL_VAL;
     }
@@ -208,7 +218,7 @@ final class CommandGate {
         }
         final int levelLength = unsigned(buffer, offset + group);
         final int levels = unsigned(buffer, offset + group + GroupSizeEncodingDecoder.numInGroupEncodingOffset());
-        return length == group + GroupSizeEncodingDecoder.ENCODED_LENGTH + levels * levelLength
+        return length == group + GroupSizeEncodingDecoder.ENCODED_LENGTH + (long) levels * levelLength
                 ? RejectCode.NULL_VAL
                 : RejectCode.BAD_MESSAGE;
     }

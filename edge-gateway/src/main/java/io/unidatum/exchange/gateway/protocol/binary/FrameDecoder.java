@@ -43,6 +43,10 @@ final class FrameDecoder {
      */
     RejectCode onBytes(final Buffer bytes, final MessageHandler handler) {
         final int length = bytes.length();
+        if (length > buffer.capacity() && buffer.capacity() < maxFrameLength) {
+            // A busy connection would otherwise be read a few frames at a time, moving the partial one each time.
+            grow(Math.max(length, 2 * buffer.capacity()));
+        }
         int taken = 0;
         while (taken < length) {
             final int count = Math.min(length - taken, buffer.capacity() - filled);
@@ -81,7 +85,7 @@ final class FrameDecoder {
         return RejectCode.NULL_VAL;
     }
 
-    private void grow(final int frameLength) {
-        buffer.wrap(Arrays.copyOf(buffer.byteArray(), Math.min(maxFrameLength, Math.max(frameLength, 4096))));
+    private void grow(final int length) {
+        buffer.wrap(Arrays.copyOf(buffer.byteArray(), Math.min(maxFrameLength, Math.max(length, 4096))));
     }
 }

@@ -17,15 +17,15 @@ import org.agrona.DirectBuffer;
 final class LogonHandler {
     private final LogonCheck check;
     private final BinaryVerticle.Parts parts;
-    private final PrivateEvents events;
+    private final EventStreams streams;
     private final BinaryVerticle server;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LogonDecoder logon = new LogonDecoder();
 
-    LogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final PrivateEvents events) {
+    LogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final EventStreams streams) {
         this.server = server;
         this.parts = parts;
-        this.events = events;
+        this.streams = streams;
         this.check = new LogonCheck(parts.keys(), parts.testAccounts());
     }
 
@@ -41,9 +41,8 @@ final class LogonHandler {
             session.refuse(RejectCode.BAD_MESSAGE, header.templateId());
             return false;
         }
-        if (!parts.readModel().status().ready()
-                || !parts.keys().isComplete()
-                || !parts.sender().isConnected()) {
+        // A client that leaves a stale gateway must not take its logical connection to another stale one.
+        if (server.hasLostCluster() || !parts.keys().isComplete()) {
             session.refuse(RejectCode.UNAVAILABLE_YET, header.templateId());
             return false;
         }
@@ -57,6 +56,7 @@ final class LogonHandler {
             return false;
         }
         session.caller = result.caller();
+        session.schemaVersion = header.version();
         session.heartbeatMs = (int) logon.heartbeatIntervalMs();
         session.eventsAfter = logon.eventsAfter();
         session.state(BinarySession.State.LOGGING_ON);
@@ -111,33 +111,7 @@ final class LogonHandler {
         session.nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(session.heartbeatMs);
         server.accepted(session, resumed, proof);
         if (session.eventsAfter >= 0) {
-            beginEvents(session);
+            streams.begin(session);
         }
-    }
-
-    /**
-     * Starts the private event stream. The read model's thread builds the initial frames and passes them through the
-     * same event loop queue as live events. Events that the frames already cover therefore arrive before them, and all
-     * others after.
-     */
-    private void beginEvents(final BinarySession session) {
-        final long account = session.caller.account();
-        final long after = session.eventsAfter;
-        events.begin(
-                        parts.readModel(),
-                        account,
-                        after,
-                        frames -> server.onLoop(() -> {
-                            if (session.isActive()) {
-                                session.sendAll(frames);
-                                session.isStreaming = true;
-                            }
-                        }))
-                .whenComplete((nothing, failure) -> {
-                    if (failure != null) {
-                        server.onLoop(() -> session.end(
-                                LogoutReason.EVENTS_UNAVAILABLE, "this gateway is starting or busy: try another one"));
-                    }
-                });
     }
 }

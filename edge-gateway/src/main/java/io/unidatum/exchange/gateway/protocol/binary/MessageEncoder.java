@@ -7,14 +7,22 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.LevelResults;
+import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.order.QuoteResultsEncoder;
 import io.unidatum.exchange.sbe.session.AccountUpdateEncoder;
+import io.unidatum.exchange.sbe.session.AssetDefinitionEncoder;
 import io.unidatum.exchange.sbe.session.BalanceUpdateEncoder;
 import io.unidatum.exchange.sbe.session.ChallengeEncoder;
+import io.unidatum.exchange.sbe.session.DeadManUpdateEncoder;
 import io.unidatum.exchange.sbe.session.EventsStartEncoder;
 import io.unidatum.exchange.sbe.session.EventsThroughEncoder;
 import io.unidatum.exchange.sbe.session.FillEncoder;
@@ -23,8 +31,10 @@ import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedEncoder;
 import io.unidatum.exchange.sbe.session.LogoutEncoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.unidatum.exchange.sbe.session.MarketDefinitionEncoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateEncoder;
 import io.unidatum.exchange.sbe.session.ProtectionUpdateEncoder;
+import io.unidatum.exchange.sbe.session.QueryResultEncoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectEncoder;
 import io.unidatum.exchange.sbe.session.StreamKind;
@@ -40,7 +50,10 @@ final class MessageEncoder {
     private static final int BLOCK = MESSAGE + MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int MAX_TEXT = 64;
 
-    private final byte[] frame = new byte[512];
+    /** Room for the results of as many levels as the longest command can have. */
+    private static final int MAX_FRAME_LENGTH = CommandRules.MAX_LENGTH;
+
+    private final byte[] frame = new byte[MAX_FRAME_LENGTH];
     private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChallengeEncoder challenge = new ChallengeEncoder();
@@ -54,6 +67,11 @@ final class MessageEncoder {
     private final AccountUpdateEncoder account = new AccountUpdateEncoder();
     private final TransferUpdateEncoder transfer = new TransferUpdateEncoder();
     private final ProtectionUpdateEncoder protection = new ProtectionUpdateEncoder();
+    private final DeadManUpdateEncoder deadMan = new DeadManUpdateEncoder();
+    private final QueryResultEncoder queryResult = new QueryResultEncoder();
+    private final AssetDefinitionEncoder asset = new AssetDefinitionEncoder();
+    private final MarketDefinitionEncoder market = new MarketDefinitionEncoder();
+    private final QuoteResultsEncoder quoteResults = new QuoteResultsEncoder();
     private final EventsStartEncoder start = new EventsStartEncoder();
     private final EventsThroughEncoder through = new EventsThroughEncoder();
 
@@ -91,7 +109,7 @@ final class MessageEncoder {
                 .maxFrameLength(BinarySession.MAX_FRAME_LENGTH)
                 .heartbeatIntervalMs(session.heartbeatMs)
                 .maxInFlight(maxInFlight)
-                .resumed(isResumed ? BooleanType.TRUE : BooleanType.FALSE);
+                .resumed(flag(isResumed));
         accepted.permissions()
                 .clear()
                 .read(caller.mayRead())
@@ -101,12 +119,12 @@ final class MessageEncoder {
         return framed(accepted.encodedLength());
     }
 
-    int heartbeat(final long time, final long eventsThrough) {
+    int heartbeat(final long time, final long eventsThrough, final boolean isStale) {
         heartbeat
                 .wrapAndApplyHeader(buffer, MESSAGE, header)
                 .time(time)
                 .eventsThrough(eventsThrough)
-                .stale(BooleanType.FALSE);
+                .stale(flag(isStale));
         return framed(heartbeat.encodedLength());
     }
 
@@ -131,33 +149,12 @@ final class MessageEncoder {
     }
 
     int order(final OrderView view, final long sequence) {
-        order.wrapAndApplyHeader(buffer, MESSAGE, header)
-                .sequence(sequence)
-                .time(view.updatedTime())
-                .orderId(view.orderId())
-                .acceptedTime(view.acceptedTime())
-                .price(view.price())
-                .stopPrice(view.specialTerms().stopPrice())
-                .quantity(view.quantity())
-                .leavesQuantity(view.leaves())
-                .filledQuantity(view.filledQuantity())
-                .filledNotional(view.filledNotional())
-                .fee(view.fee())
-                .instrumentId(view.instrumentId())
-                .side(view.side())
-                .orderType(view.orderType())
-                .timeInForce(view.timeInForce())
-                .status(view.status())
-                .cancelReason(view.cancelReason())
-                .clientOrderId(view.clientOrderId());
-        order.flags()
-                .clear()
-                .postOnly(view.postOnly())
-                .reduceOnly(view.reduceOnly())
-                .massQuote(view.massQuote())
-                .rejectIfTriggered(view.rejectIfTriggered())
-                .pending(view.isPending());
-        view.exitOptions().encode(order.flags());
+        OrderEncoder.encode(view, sequence, order.wrapAndApplyHeader(buffer, MESSAGE, header));
+        return framed(order.encodedLength());
+    }
+
+    int order(final OrderRecord record) {
+        OrderEncoder.encode(record, order.wrapAndApplyHeader(buffer, MESSAGE, header));
         return framed(order.encodedLength());
     }
 
@@ -174,7 +171,27 @@ final class MessageEncoder {
                 .instrumentId(of.instrumentId())
                 .side(of.side())
                 .role(of.maker() ? FillRole.MAKER : FillRole.TAKER)
-                .clientOrderId(view.clientOrderId());
+                .clientOrderId(view.clientOrderId())
+                .publicId(view.publicId());
+        return framed(fill.encodedLength());
+    }
+
+    /** Encodes a fill from the ledger, which does not store public ids. */
+    int fill(final OrderRecord record, final Fill of) {
+        fill.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(of.sequence())
+                .time(of.timeNs())
+                .tradeId(of.tradeId())
+                .orderId(of.orderId())
+                .price(of.price())
+                .quantity(of.quantity())
+                .notional(of.notional())
+                .fee(of.fee())
+                .instrumentId(of.instrumentId())
+                .side(of.side())
+                .role(of.maker() ? FillRole.MAKER : FillRole.TAKER)
+                .clientOrderId(record.clientOrderId())
+                .publicId(0);
         return framed(fill.encodedLength());
     }
 
@@ -218,12 +235,71 @@ final class MessageEncoder {
         return framed(protection.encodedLength());
     }
 
+    int deadMan(final AccountView view, final long sequence) {
+        deadMan.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
+                .timeoutNs(view.deadManTimeout())
+                .deadline(view.deadManDeadline())
+                .fired(flag(view.deadManHasFired()))
+                .firm(flag(view.deadManCoversFirm()));
+        return framed(deadMan.encodedLength());
+    }
+
+    int queryResult(final long requestIdHigh, final long requestIdLow, final long sequence, final int count) {
+        queryResult
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .requestIdHigh(requestIdHigh)
+                .requestIdLow(requestIdLow)
+                .sequence(sequence)
+                .count(count);
+        return framed(queryResult.encodedLength());
+    }
+
+    int asset(final int assetId, final String name) {
+        asset.wrapAndApplyHeader(buffer, MESSAGE, header).assetId(assetId).name(name);
+        return framed(asset.encodedLength());
+    }
+
+    int market(final Instrument instrument) {
+        market.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .tickSize(instrument.tickSize())
+                .lotSize(instrument.lotSize())
+                .maxOrderQuantity(instrument.maxOrderQuantity())
+                .minNotional(ProtocolLimits.MIN_NOTIONAL)
+                .statusUntil(instrument.statusUntilNs())
+                .haltDurationNs(instrument.rules().haltDurationNs())
+                .auctionDurationNs(instrument.rules().auctionDurationNs())
+                .instrumentId(instrument.instrumentId())
+                .protectionBand(instrument.protectionBand())
+                .collar(instrument.rules().collar())
+                .baseAssetId(instrument.baseAsset())
+                .quoteAssetId(instrument.quoteAsset())
+                .status(instrument.status())
+                .symbol(instrument.symbol());
+        return framed(market.encodedLength());
+    }
+
+    int quoteResults(
+            final long requestIdHigh, final long requestIdLow, final int instrumentId, final LevelResults results) {
+        final QuoteResultsEncoder.LevelsEncoder levels = quoteResults
+                .wrapAndApplyHeader(buffer, MESSAGE, header)
+                .requestIdHigh(requestIdHigh)
+                .requestIdLow(requestIdLow)
+                .instrumentId(instrumentId)
+                .refusal(results.refusal())
+                .levelsCount(results.size());
+        for (int i = 0; i < results.size(); i++) {
+            levels.next().orderId(results.orderId(i)).result(results.result(i));
+        }
+        return framed(quoteResults.encodedLength());
+    }
+
     /** Encodes the start of a private event stream. */
-    int start(final StreamKind kind, final long sequence) {
+    int start(final StreamKind kind, final long sequence, final long fillsMissingAfter) {
         start.wrapAndApplyHeader(buffer, MESSAGE, header)
                 .sequence(sequence)
                 .kind(kind)
-                .fillsMissingAfter(0);
+                .fillsMissingAfter(fillsMissingAfter);
         return framed(start.encodedLength());
     }
 
@@ -237,6 +313,10 @@ final class MessageEncoder {
         final int length = BLOCK + encodedLength;
         SimpleOpenFraming.put(buffer, 0, length);
         return length;
+    }
+
+    private static BooleanType flag(final boolean value) {
+        return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
     private static String fitting(final String text) {

@@ -7,8 +7,6 @@ import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
-import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -29,6 +27,12 @@ final class PendingResponse implements CommandListener {
     long startedNs;
     boolean isNumbered;
 
+    /** Null unless the command is a mass quote that reports its levels. */
+    ReportedQuote quote;
+
+    /** The neighbour in the {@link ResponseQueue}. */
+    PendingResponse link;
+
     /** The failure, or null if the frame holds an outcome. */
     CommandFailure failure;
 
@@ -41,21 +45,12 @@ final class PendingResponse implements CommandListener {
         this.queue = queue;
         SimpleOpenFraming.put(buffer, 0, FRAME_LENGTH);
         encoder.wrapAndApplyHeader(buffer, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
+        outcome.wrap(buffer, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH, CommandOutcomeEncoder.SCHEMA_VERSION);
     }
 
-    long account() {
-        return buffer.getLong(BLOCK + CommandOutcomeEncoder.accountEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Returns the reject reason, or NONE if the command was accepted. */
-    RejectReason rejectReason() {
-        return outcome.wrap(buffer, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH, CommandOutcomeEncoder.SCHEMA_VERSION)
-                .rejectReason();
-    }
-
-    /** Returns the sequence of the command's last event, or 0 if it caused none. */
-    long lastSequence() {
-        return buffer.getLong(BLOCK + CommandOutcomeEncoder.lastSequenceEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    /** Returns the outcome in the frame. */
+    CommandOutcomeDecoder outcome() {
+        return outcome;
     }
 
     @Override

@@ -8,15 +8,11 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
-import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.protocol.binary.EventBatch.AccountFrames;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.sbe.session.StreamKind;
-import java.io.ByteArrayOutputStream;
-import java.time.Duration;
+import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -24,30 +20,36 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Encodes account events in batches, one per journal frame. It also records the events of all accounts in a replay
- * window from which sessions resume, without allocating for accounts that have no session. Confined to the read model's
- * thread, except for {@link #begin}, {@link #follow} and {@link #end}.
+ * window, so that a short absence needs no PostgreSQL, without allocating for accounts that have no session. Confined
+ * to the read model's thread, except that one other thread may call {@link #follow} and {@link #leave}.
  */
 final class PrivateEvents implements AccountFeed.Recorder {
     private static final long MARK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
-    /**
-     * The maximum total number of orders in the snapshots that are built after a reload, all at the same time. Sessions
-     * whose snapshots do not fit must log on again.
-     */
-    private static final int MAX_RELOADED_ORDERS = 100_000;
 
     private final MessageEncoder encoder = new MessageEncoder();
     private final ReplayWindow window;
     private final Consumer<EventBatch> sink;
-    /** The ids of the accounts whose events are streamed. Access is synchronised on the set. */
-    private final LongHashSet followed = new LongHashSet();
 
     /** The accounts whose latest events are not yet followed by an EventsThrough. */
     private final List<AccountFrames> unmarked = new ArrayList<>();
 
+    /** The ids of the accounts whose events are streamed. It is copied on write, because every event reads it. */
+    private volatile LongHashSet followed = new LongHashSet();
+
     private ExchangeView view;
     private Long2ObjectHashMap<AccountFrames> frames = new Long2ObjectHashMap<>();
     private long nextMarkNs = System.nanoTime();
+
+    /**
+     * The order of the current command's latest OrderUpdate, or null once that has been handed over. The journal states
+     * an order's special terms and its place in the book in later events, which complete this update where it stands.
+     */
+    private OrderView lastOrder;
+
+    private long lastOrderSequence;
+    private int lastOrderIndex;
+    private Frames lastOrderFrames;
+    private int lastOrderOffset;
 
     /**
      * Registers with the feed. Must be called before the read model's thread starts.
@@ -60,82 +62,55 @@ final class PrivateEvents implements AccountFeed.Recorder {
         feed.recorder(this);
     }
 
-    /**
-     * Starts streaming an account's events.
-     *
-     * @param after the last sequence that the client has, or 0 for none.
-     * @param first receives a replay if the window reaches back far enough, otherwise a snapshot. It is called on the
-     *     read model's thread, after the events that it covers and before any later ones.
-     * @return a future that fails if the read model does not catch up in time.
-     */
-    CompletableFuture<?> begin(
-            final ReadModel readModel, final long account, final long after, final Consumer<byte[]> first) {
-        follow(account);
-        return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
-            final long known = isBeyond ? 0 : after;
-            return readModel.query(account, known, VIEW_WAIT, current -> {
-                first.accept(beginning(readModel, current, account, known));
-                return null;
-            });
-        });
-    }
-
     /** Includes an account's events in the batches from now on. */
     void follow(final long account) {
-        synchronized (followed) {
-            followed.add(account);
-        }
+        final LongHashSet next = copyOfFollowed();
+        next.add(account);
+        followed = next;
     }
 
     /** Stops streaming an account's events once its last session has ended. */
-    void end(final long account) {
-        synchronized (followed) {
-            followed.remove(account);
-        }
+    void leave(final long account) {
+        final LongHashSet next = copyOfFollowed();
+        next.remove(account);
+        followed = next;
     }
 
-    /** Resets the replay window and queues a snapshot for each subscribed account. */
+    /** Whether every event after a sequence can be replayed. */
+    boolean canReplay(final long after) {
+        return after >= window.floor();
+    }
+
+    /** Appends an account's events after a sequence. */
+    void replay(final long account, final long after, final Frames out) {
+        window.replay(account, after, frame -> out.add(frame, frame.length));
+    }
+
     @Override
     public void onLoaded(final ExchangeView loaded) {
         view = loaded;
         window.clear(loaded.sequence());
         frames = new Long2ObjectHashMap<>();
         unmarked.clear();
-        nextMarkNs = System.nanoTime();
-        final List<Long> accounts;
-        synchronized (followed) {
-            accounts = List.copyOf(followed);
-        }
-        int room = MAX_RELOADED_ORDERS;
-        for (final long account : accounts) {
-            final AccountView found = loaded.account(account);
-            if (found != null && found.openOrders().size() > room) {
-                framesOf(account).areEventsMissing = true;
-            } else if (found != null) {
-                room -= found.openOrders().size();
-                final byte[] snapshot = snapshot(loaded, account);
-                framesOf(account).add(snapshot, snapshot.length);
-            }
-        }
-    }
-
-    private byte[] beginning(
-            final ReadModel readModel, final ExchangeView current, final long account, final long after) {
-        if (after == 0 || after < window.floor() || after > current.sequence()) {
-            final AccountView found = current.account(account);
-            readModel.admitList(found == null ? 0 : found.openOrders().size());
-            return snapshot(current, account);
-        }
-        final ByteArrayOutputStream out = new ByteArrayOutputStream(4096);
-        out.write(encoder.frame(), 0, encoder.start(StreamKind.RESUMED, after));
-        window.replay(account, after, out::writeBytes);
-        out.write(encoder.frame(), 0, encoder.through(current.sequence(), current.time()));
-        return out.toByteArray();
+        sink.accept(new EventBatch(List.of(), loaded.sequence(), true));
     }
 
     @Override
     public void onOrder(final OrderView order) {
-        add(order.account(), order.lastSequence(), encoder.order(order, order.lastSequence()));
+        if (order == lastOrder && view.eventTemplateId() == OrderTermsDecoder.TEMPLATE_ID) {
+            completeLastOrder();
+        } else {
+            addOrder(order);
+        }
+    }
+
+    @Override
+    public void onRested(final OrderView order) {
+        if (order == lastOrder) {
+            completeLastOrder();
+        } else {
+            addOrder(order);
+        }
     }
 
     @Override
@@ -167,6 +142,15 @@ final class PrivateEvents implements AccountFeed.Recorder {
     }
 
     @Override
+    public void onDeadManTimer(final AccountView account) {
+        final long sequence = view.eventSequence();
+        final AccountFrames own = add(account.account(), sequence, encoder.deadMan(account, sequence));
+        if (own != null) {
+            own.hasDeadManUpdate = true;
+        }
+    }
+
+    @Override
     public void onGap(final long nextSequence) {
         // A client that resumes from before the gap may hold lost events, so it gets a snapshot.
         window.clear(nextSequence);
@@ -183,57 +167,62 @@ final class PrivateEvents implements AccountFeed.Recorder {
         final long nowNs = System.nanoTime();
         if (!frames.isEmpty() || nowNs - nextMarkNs >= 0) {
             nextMarkNs = nowNs + MARK_INTERVAL_NS;
-            sink.accept(new EventBatch(frames.values(), view.sequence()));
+            sink.accept(new EventBatch(frames.values(), view.sequence(), false));
             frames = new Long2ObjectHashMap<>();
         }
     }
 
+    private void addOrder(final OrderView order) {
+        final int length = encoder.order(order, order.lastSequence());
+        final AccountFrames own = add(order.account(), order.lastSequence(), length);
+        lastOrder = order;
+        lastOrderSequence = order.lastSequence();
+        lastOrderIndex = window.lastIndex();
+        lastOrderFrames = own == null ? null : own.frames;
+        lastOrderOffset = own == null ? 0 : own.frames.length() - length;
+    }
+
+    private void completeLastOrder() {
+        final int length = encoder.order(lastOrder, lastOrderSequence);
+        window.overwrite(lastOrderIndex, encoder.frame(), length);
+        if (lastOrderFrames != null) {
+            lastOrderFrames.overwrite(lastOrderOffset, encoder.frame(), length);
+        }
+    }
+
     private void mark() {
+        lastOrder = null;
+        lastOrderFrames = null;
         if (unmarked.isEmpty()) {
             return;
         }
         final int length = encoder.through(view.sequence(), view.time());
         for (int i = 0; i < unmarked.size(); i++) {
-            unmarked.get(i).bytes.write(encoder.frame(), 0, length);
+            unmarked.get(i).frames.add(encoder.frame(), length);
             unmarked.get(i).isMarked = true;
         }
         unmarked.clear();
     }
 
-    private void add(final long account, final long sequence, final int length) {
+    /** Records the frame just encoded. Returns the account's part of the batch, or null if it is not followed. */
+    private AccountFrames add(final long account, final long sequence, final int length) {
         window.add(account, sequence, encoder.frame(), length);
-        final boolean isFollowed;
-        synchronized (followed) {
-            isFollowed = followed.contains(account);
+        if (!followed.contains(account)) {
+            return null;
         }
-        if (isFollowed) {
-            framesOf(account).add(encoder.frame(), length);
-        }
-    }
-
-    private AccountFrames framesOf(final long account) {
         final AccountFrames own = frames.computeIfAbsent(account, AccountFrames::new);
         if (own.isMarked) {
             own.isMarked = false;
             unmarked.add(own);
         }
+        own.frames.add(encoder.frame(), length);
+        own.events++;
         return own;
     }
 
-    private byte[] snapshot(final ExchangeView current, final long account) {
-        final AccountView found = current.account(account);
-        final long sequence = current.sequence();
-        final ByteArrayOutputStream out = new ByteArrayOutputStream(4096);
-        out.write(encoder.frame(), 0, encoder.start(StreamKind.SNAPSHOT, sequence));
-        if (found != null) {
-            out.write(encoder.frame(), 0, encoder.account(found, sequence));
-            found.balances().forEach(balance -> out.write(encoder.frame(), 0, encoder.balance(balance, sequence)));
-            found.openOrders().forEach(order -> out.write(encoder.frame(), 0, encoder.order(order, sequence)));
-            found.protections()
-                    .values()
-                    .forEach(protection -> out.write(encoder.frame(), 0, encoder.protection(protection, sequence)));
-        }
-        out.write(encoder.frame(), 0, encoder.through(sequence, current.time()));
-        return out.toByteArray();
+    private LongHashSet copyOfFollowed() {
+        final LongHashSet copy = new LongHashSet();
+        copy.addAll(followed);
+        return copy;
     }
 }

@@ -15,6 +15,15 @@ final class RejectTexts {
         return reason + ": the exchange has no room for more";
     }
 
+    /** Returns the text for a rejected query, whose limits and failures differ from those of a command. */
+    static String ofQuery(final RejectCode code) {
+        return switch (code) {
+            case WINDOW_FULL -> BinaryQueries.MAX_IN_FLIGHT + " queries are in flight: wait for their results";
+            case UNAVAILABLE -> "the state cannot be read here now: ask again";
+            default -> of(code);
+        };
+    }
+
     /** Returns the unique text of a reject code. */
     static String of(final RejectCode code) {
         return switch (code) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,6 +23,7 @@ final class ReplayWindow {
     private long head;
     private long tail;
     private long floor;
+    private int lastIndex;
 
     ReplayWindow(final int capacity) {
         this.capacity = BitUtil.align(capacity, ALIGNMENT);
@@ -56,6 +58,17 @@ final class ReplayWindow {
         ring.putLong(index + SEQUENCE, sequence);
         ring.putBytes(index + FRAME, frame, 0, length);
         tail += record;
+        lastIndex = index;
+    }
+
+    /** Returns where the newest event is stored, for {@link #overwrite}. */
+    int lastIndex() {
+        return lastIndex;
+    }
+
+    /** Replaces a recent event, which must still be in the window, with a frame of the same length. */
+    void overwrite(final int index, final byte[] frame, final int length) {
+        ring.putBytes(index + FRAME, frame, 0, length);
     }
 
     /** Replays an account's events after a sequence, in order, with one array per event. */
@@ -69,7 +82,7 @@ final class ReplayWindow {
                 continue;
             }
             if (ring.getLong(index + ACCOUNT) == account && ring.getLong(index + SEQUENCE) > after) {
-                consumer.accept(java.util.Arrays.copyOfRange(bytes, index + FRAME, index + FRAME + length));
+                consumer.accept(Arrays.copyOfRange(bytes, index + FRAME, index + FRAME + length));
             }
             position += BitUtil.align(FRAME + length, ALIGNMENT);
         }

@@ -1,37 +1,33 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
 import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Pools response objects and passes completed ones from the cluster client's thread to the event loop. The queue is as
- * large as the pool, so adding never fails or blocks. Only the event loop may acquire and release objects.
+ * Pools response objects and passes completed ones from the cluster client's thread to the event loop. The responses
+ * link to each other, so adding never fails or blocks. Only the event loop may acquire and release objects.
  */
 final class ResponseQueue {
-    private final ManyToOneConcurrentArrayQueue<PendingResponse> queue;
+    private final AtomicReference<PendingResponse> newest = new AtomicReference<>();
     private final ArrayDeque<PendingResponse> pool = new ArrayDeque<>();
-    private final AtomicBoolean awake = new AtomicBoolean();
     private final Runnable wake;
     private final int window;
-    private final int capacity;
     private int made;
 
     /** {@code wake} must schedule {@link #drain} on the event loop, and be callable from any thread. */
     ResponseQueue(final int window, final Runnable wake) {
         this.window = window;
-        this.capacity = window + window / 2;
-        this.queue = new ManyToOneConcurrentArrayQueue<>(capacity);
         this.wake = wake;
     }
 
     /**
-     * Acquires {@code count} objects from the pool. If too few are free, acquires none and returns false. Orders may
-     * fill only the window, which leaves a reserve for cancels.
+     * Acquires {@code count} objects from the pool, or none if they do not fit in the window. Commands that reduce risk
+     * always fit, because other sessions could use up any reserve here. Their session's window and the cluster client's
+     * bound them.
      */
-    boolean take(final PendingResponse[] responses, final int count, final boolean hasOrders) {
-        if (inFlight() + count > (hasOrders ? window : capacity)) {
+    boolean take(final PendingResponse[] responses, final int count, final boolean reducesRisk) {
+        if (!reducesRisk && inFlight() + count > window) {
             return false;
         }
         while (pool.size() < count) {
@@ -39,7 +35,8 @@ final class ResponseQueue {
             made++;
         }
         for (int i = 0; i < count; i++) {
-            responses[i] = pool.poll();
+            // The object that was released last is the most likely to be in the cache.
+            responses[i] = pool.pollLast();
         }
         return true;
     }
@@ -51,23 +48,40 @@ final class ResponseQueue {
 
     /** Queues a completed response. May be called from any thread. */
     void add(final PendingResponse response) {
-        queue.offer(response);
-        if (awake.compareAndSet(false, true)) {
+        PendingResponse previous;
+        do {
+            previous = newest.get();
+            response.link = previous;
+        } while (!newest.compareAndSet(previous, response));
+        if (previous == null) {
             wake.run();
         }
     }
 
-    /** Delivers the completed responses and returns them to the pool. Runs on the event loop. */
+    /** Delivers the completed responses, oldest first, and returns them to the pool. Runs on the event loop. */
     void drain(final Consumer<PendingResponse> consumer) {
-        awake.set(false);
-        PendingResponse response;
-        while ((response = queue.poll()) != null) {
+        PendingResponse response = reverse(newest.getAndSet(null));
+        while (response != null) {
+            final PendingResponse next = response.link;
             consumer.accept(response);
             release(response);
+            response = next;
         }
     }
 
     int inFlight() {
         return made - pool.size();
+    }
+
+    private static PendingResponse reverse(final PendingResponse first) {
+        PendingResponse reversed = null;
+        PendingResponse rest = first;
+        while (rest != null) {
+            final PendingResponse next = rest.link;
+            rest.link = reversed;
+            reversed = rest;
+            rest = next;
+        }
+        return reversed;
     }
 }

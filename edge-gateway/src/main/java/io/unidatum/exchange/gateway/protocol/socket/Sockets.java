@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.github.bucket4j.Bucket;
+import io.github.bucket4j.local.SynchronizationStrategy;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -40,6 +41,8 @@ public final class Sockets {
     public static Bucket perSecond(final int messages) {
         return Bucket.builder()
                 .addLimit(limit -> limit.capacity(messages).refillGreedy(messages, Duration.ofSeconds(1)))
+                // The default, lock-free bucket copies its state for each message. This one's lock is uncontended.
+                .withSynchronizationStrategy(SynchronizationStrategy.SYNCHRONIZED)
                 .build();
     }
 }

@@ -55,7 +55,7 @@ class CommandGateTest {
         assertThat(gate.inspect(buffer, OFFSET, batch(65, 65))).isEqualTo(RejectCode.MALFORMED_BATCH);
         assertThat(gate.inspect(buffer, OFFSET, batch(3, 3) - 1)).isEqualTo(RejectCode.MALFORMED_BATCH);
         assertThat(gate.inspect(buffer, OFFSET, batch(64, 64))).isEqualTo(RejectCode.NULL_VAL);
-        for (final int hidden : new int[] {1, 5, 6, 14, 15, 16, 17, 18, 19, 20, 33, 36, 37, 38, 39, 45, 100}) {
+        for (final int hidden : new int[] {1, 5, 6, 14, 15, 17, 18, 19, 20, 33, 36, 37, 38, 39, 45, 100}) {
             final int length = batch(2, 2);
             buffer.putShort(CommandGate.firstInner(OFFSET) + 2, (short) hidden);
             assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.MALFORMED_BATCH);
@@ -99,6 +99,26 @@ class CommandGateTest {
         assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.NULL_VAL);
         assertThat(gate.orders()).isEqualTo(1);
         assertThat(gate.inspect(buffer, OFFSET, length - 1)).isEqualTo(RejectCode.BAD_MESSAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 64})
+    void shouldCountABatchedMassQuoteAsAnOrderUnlessItIsEmpty(final int levelCount) {
+        final int position = OFFSET + batch(2, 1);
+        final MassQuoteEncoder quote =
+                new MassQuoteEncoder().wrapAndApplyHeader(buffer, position, new MessageHeaderEncoder());
+        header(quote.header(), 2);
+        final MassQuoteEncoder.QuotesEncoder levels = quote.instrumentId(1).quotesCount(levelCount);
+        for (int i = 0; i < levelCount; i++) {
+            levels.next().price(i + 1).quantity(1).side(Side.BUY);
+        }
+        final int length = quote.limit() - OFFSET;
+
+        assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.NULL_VAL);
+        assertThat(gate.orders()).isEqualTo(Math.min(1, levelCount));
+        assertThat(gate.reducesRisk()).isEqualTo(levelCount == 0);
+        assertThat(CommandGate.innerLength(buffer, position)).isEqualTo(quote.limit() - position);
+        assertThat(gate.inspect(buffer, OFFSET, length - 1)).isEqualTo(RejectCode.MALFORMED_BATCH);
     }
 
     @Test

@@ -51,8 +51,8 @@ class PrivateEventsTest {
                         seed -> GroupedFeeds.<Byte>assertSameOutput(seed, (groupFeed, output) -> {
                             final PrivateEvents events = new PrivateEvents(groupFeed, 64 * 1024, batch -> {
                                 for (final EventBatch.AccountFrames frames : batch.accounts()) {
-                                    for (final byte value : frames.bytes.toByteArray()) {
-                                        output.add(value);
+                                    for (int i = 0; i < frames.frames.length(); i++) {
+                                        output.add(frames.frames.bytes()[i]);
                                     }
                                 }
                             });

@@ -66,6 +66,9 @@ final class AccountEvents {
 
     void onDeadManTimer(final DeadManTimerSetDecoder deadManTimer) {
         final AccountView view = changes.accountChanged(deadManTimer.account(), deadManTimer.accountSequence());
+        // The event is the same as for a timer that is switched off, but that happens before its deadline.
+        final boolean wasDue = view.deadManDeadline() != 0 && view.deadManDeadline() <= changes.time;
+        view.deadManHasFired(wasDue && deadManTimer.deadline() == 0);
         view.deadManTimer(deadManTimer.deadline() == 0 ? 0 : deadManTimer.timeoutNs(), deadManTimer.deadline());
         view.deadManCoversFirm(deadManTimer.coversFirm() == BooleanType.TRUE);
         changes.listener.onDeadManTimer(view);

@@ -24,6 +24,7 @@ final class AccountExtras {
     long deadManTimeout;
     long deadManDeadline;
     boolean deadManCoversFirm;
+    boolean deadManHasFired;
 
     boolean isEmpty() {
         return limits.isEmpty()
@@ -37,7 +38,8 @@ final class AccountExtras {
                 && accountLimits.equals(LimitsView.NONE)
                 && deadManTimeout == 0
                 && deadManDeadline == 0
-                && !deadManCoversFirm;
+                && !deadManCoversFirm
+                && !deadManHasFired;
     }
 
     void addSubAccount(final AccountView subAccount) {

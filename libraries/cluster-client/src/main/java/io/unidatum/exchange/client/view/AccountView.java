@@ -177,6 +177,11 @@ public final class AccountView {
         return extras.deadManDeadline;
     }
 
+    /** Whether the dead-man timer's last change was that it ran out; false if that was before the state image. */
+    public boolean deadManHasFired() {
+        return extras.deadManHasFired;
+    }
+
     /** Whether the dead-man timer also cancels the orders of sub-accounts. */
     public boolean deadManCoversFirm() {
         return extras.deadManCoversFirm;
@@ -351,6 +356,10 @@ public final class AccountView {
     void connection(final ConnectionView connection) {
         final ConnectionView live = connection.state() == ConnectionState.CLOSED ? null : connection;
         edit(own -> own.connections = AccountExtras.with(own.connections, connection.connectionId(), live));
+    }
+
+    void deadManHasFired(final boolean hasFired) {
+        edit(own -> own.deadManHasFired = hasFired);
     }
 
     void deadManCoversFirm(final boolean coversFirm) {

@@ -1,0 +1,216 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.session.BalanceQueryDecoder;
+import io.unidatum.exchange.sbe.session.OrderQueryDecoder;
+import io.unidatum.exchange.sbe.session.ReferenceDataQueryDecoder;
+import io.unidatum.exchange.sbe.session.RejectCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.agrona.DirectBuffer;
+
+/**
+ * Answers queries for reference data, orders and balances, and tells subscribers of changed markets. Confined to the
+ * binary port's event loop; results are encoded on the threads that find them.
+ */
+final class BinaryQueries {
+    /** The maximum number of a session's queries whose results have not been written to its socket. */
+    static final int MAX_IN_FLIGHT = 8;
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ReferenceDataQueryDecoder referenceDataQuery = new ReferenceDataQueryDecoder();
+    private final OrderQueryDecoder orderQuery = new OrderQueryDecoder();
+    private final BalanceQueryDecoder balanceQuery = new BalanceQueryDecoder();
+    private final BinaryVerticle server;
+    private final Core core;
+
+    private record Request(int templateId, long idHigh, long idLow) {}
+
+    /** The frames of a result. {@code markets} are those that it defines, if the session subscribes to changes. */
+    private record Result(Frames frames, long sequence, List<Instrument> markets) {
+        Result(final Frames frames, final long sequence) {
+            this(frames, sequence, null);
+        }
+    }
+
+    BinaryQueries(final BinaryVerticle server, final Core core) {
+        this.server = server;
+        this.core = core;
+    }
+
+    /** Handles a complete message of the session schema. Returns false if it is not a well-formed query. */
+    boolean onMessage(final BinarySession session, final DirectBuffer buffer, final int offset) {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        final int blockLength = header.blockLength();
+        final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        if (templateId == ReferenceDataQueryDecoder.TEMPLATE_ID
+                && blockLength >= ReferenceDataQueryDecoder.BLOCK_LENGTH) {
+            referenceDataQuery.wrap(buffer, block, blockLength, ReferenceDataQueryDecoder.SCHEMA_VERSION);
+            onReferenceDataQuery(session);
+        } else if (templateId == OrderQueryDecoder.TEMPLATE_ID && blockLength >= OrderQueryDecoder.BLOCK_LENGTH) {
+            orderQuery.wrap(buffer, block, blockLength, OrderQueryDecoder.SCHEMA_VERSION);
+            onOrderQuery(session);
+        } else if (templateId == BalanceQueryDecoder.TEMPLATE_ID && blockLength >= BalanceQueryDecoder.BLOCK_LENGTH) {
+            balanceQuery.wrap(buffer, block, blockLength, BalanceQueryDecoder.SCHEMA_VERSION);
+            onBalanceQuery(session);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Sends a subscriber the definitions of the markets that have changed since it was last told. */
+    void sendChangedMarkets(final BinarySession session) {
+        final List<Instrument> markets = core.instruments().all();
+        if (session.markets == null || session.markets == markets) {
+            return;
+        }
+        final Set<Instrument> known = new HashSet<>(session.markets);
+        final MessageEncoder messages = server.messages();
+        for (final Instrument market : markets) {
+            if (!known.contains(market)) {
+                session.sendEncoded(messages.asset(market.baseAsset(), market.base()));
+                session.sendEncoded(messages.asset(market.quoteAsset(), market.quote()));
+                session.sendEncoded(messages.market(market));
+            }
+        }
+        session.markets = markets;
+    }
+
+    private void onReferenceDataQuery(final BinarySession session) {
+        final Request request =
+                new Request(header.templateId(), referenceDataQuery.requestIdHigh(), referenceDataQuery.requestIdLow());
+        final boolean subscribes = referenceDataQuery.subscribe() == BooleanType.TRUE;
+        if (admit(session, request, true)) {
+            final long account = session.caller.account();
+            respond(session, request, core.readModel().query(account, 0, core.readWait(), view -> {
+                final List<Instrument> markets = core.instruments().all();
+                return new Result(referenceData(view, markets), view.sequence(), subscribes ? markets : null);
+            }));
+        }
+    }
+
+    private void onOrderQuery(final BinarySession session) {
+        final Request request = new Request(header.templateId(), orderQuery.requestIdHigh(), orderQuery.requestIdLow());
+        final long orderId = orderQuery.orderId();
+        final String clientOrderId = orderQuery.clientOrderId();
+        if (admit(session, request, session.caller.mayRead())) {
+            final long account = session.caller.account();
+            respond(
+                    session,
+                    request,
+                    orderId == 0 && clientOrderId.isEmpty()
+                            ? atJournalEnd(account, view -> openOrders(view, account))
+                            : atJournalEnd(account, view -> order(view, account, orderId, clientOrderId))
+                                    .thenCompose(Function.identity()));
+        }
+    }
+
+    private void onBalanceQuery(final BinarySession session) {
+        final Request request =
+                new Request(header.templateId(), balanceQuery.requestIdHigh(), balanceQuery.requestIdLow());
+        if (admit(session, request, session.caller.mayRead())) {
+            final long account = session.caller.account();
+            respond(session, request, atJournalEnd(account, view -> balances(view, account)));
+        }
+    }
+
+    /** The client may come from another gateway, so waiting for this one's acknowledgements is not enough. */
+    private <T> CompletableFuture<T> atJournalEnd(final long account, final Function<ExchangeView, T> query) {
+        final ReadModel readModel = core.readModel();
+        return readModel.journalEnd().thenCompose(end -> readModel.query(account, end, core.readWait(), query));
+    }
+
+    private static Frames referenceData(final ExchangeView view, final List<Instrument> markets) {
+        final MessageEncoder encoder = new MessageEncoder();
+        final Frames frames = new Frames();
+        view.assets().forEach(asset -> frames.add(encoder.frame(), encoder.asset(asset.assetId(), asset.name())));
+        markets.forEach(market -> frames.add(encoder.frame(), encoder.market(market)));
+        return frames;
+    }
+
+    private Result openOrders(final ExchangeView view, final long account) {
+        final AccountView owner = ReadModel.requireAccount(view, account);
+        core.readModel().admitList(owner.openOrders().size());
+        final MessageEncoder encoder = new MessageEncoder();
+        final Frames frames = new Frames();
+        owner.openOrders().forEach(order -> frames.add(encoder.frame(), encoder.order(order, order.lastSequence())));
+        return new Result(frames, view.sequence());
+    }
+
+    private CompletableFuture<Result> order(
+            final ExchangeView view, final long account, final long orderId, final String clientOrderId) {
+        final MessageEncoder encoder = new MessageEncoder();
+        final Frames frames = new Frames();
+        final Result result = new Result(frames, view.sequence());
+        // Only the view knows an order's public id, so the finder serves just the orders that it has evicted.
+        final OrderView order = orderId != 0 ? view.order(orderId) : view.order(account, clientOrderId);
+        if (order != null && order.account() == account) {
+            frames.add(encoder.frame(), encoder.order(order, order.lastSequence()));
+            return CompletableFuture.completedFuture(result);
+        }
+        return core.finder().latest(account, orderId, clientOrderId).thenApply(stored -> {
+            if (stored != null) {
+                frames.add(encoder.frame(), encoder.order(stored));
+            }
+            return result;
+        });
+    }
+
+    private static Result balances(final ExchangeView view, final long account) {
+        final MessageEncoder encoder = new MessageEncoder();
+        final Frames frames = new Frames();
+        ReadModel.requireAccount(view, account)
+                .balances()
+                .forEach(balance -> frames.add(encoder.frame(), encoder.balance(balance, balance.sequence())));
+        return new Result(frames, view.sequence());
+    }
+
+    private static boolean admit(final BinarySession session, final Request request, final boolean isPermitted) {
+        final RejectCode code;
+        if (!isPermitted) {
+            code = RejectCode.READ_NOT_PERMITTED;
+        } else if (session.queriesInFlight == MAX_IN_FLIGHT) {
+            code = RejectCode.WINDOW_FULL;
+        } else if (!session.admit(1, false)) {
+            code = RejectCode.RATE_LIMITED;
+        } else {
+            session.queriesInFlight++;
+            return true;
+        }
+        session.reject(code, request.templateId(), request.idHigh(), request.idLow(), RejectTexts.ofQuery(code));
+        return false;
+    }
+
+    private void respond(final BinarySession session, final Request request, final CompletableFuture<Result> found) {
+        found.whenComplete((result, failure) -> server.onLoop(() -> {
+            if (failure != null) {
+                final RejectCode code = RejectCode.UNAVAILABLE;
+                session.queriesInFlight--;
+                session.reject(
+                        code, request.templateId(), request.idHigh(), request.idLow(), RejectTexts.ofQuery(code));
+                return;
+            }
+            if (request.templateId() == ReferenceDataQueryDecoder.TEMPLATE_ID) {
+                session.markets = result.markets();
+            }
+            session.sendEncoded(server.messages()
+                    .queryResult(
+                            request.idHigh(),
+                            request.idLow(),
+                            result.sequence(),
+                            result.frames().count()));
+            session.sendAll(result.frames()).onComplete(written -> session.queriesInFlight--);
+        }));
+    }
+}

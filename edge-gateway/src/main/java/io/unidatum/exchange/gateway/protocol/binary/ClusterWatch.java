@@ -1,0 +1,55 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.client.ClusterClientStatus;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Decides whether heartbeats are flagged as stale. The cluster client notices a silent cluster after two seconds, which
+ * is too late for sessions with shorter heartbeat intervals, so the cluster is probed for them. Confined to the binary
+ * port's event loop. Times come from {@link System#nanoTime()}.
+ */
+final class ClusterWatch {
+    /** How often the cluster client probes an idle cluster by itself. */
+    private static final long CLIENT_PROBE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Supplier<ClusterClientStatus> cluster;
+    private final BooleanSupplier isViewCurrent;
+    private final Runnable probe;
+    private boolean isLost;
+    private boolean isProbing;
+    private long probedNs;
+
+    /** {@code probe} sends the cluster a request without waiting for its response. */
+    ClusterWatch(
+            final Supplier<ClusterClientStatus> cluster, final BooleanSupplier isViewCurrent, final Runnable probe) {
+        this.cluster = cluster;
+        this.isViewCurrent = isViewCurrent;
+        this.probe = probe;
+    }
+
+    /** Updates the state. The interval is the shortest of all sessions, or {@link Long#MAX_VALUE} if there is none. */
+    void poll(final long nowNs, final long shortestIntervalNs) {
+        final ClusterClientStatus status = cluster.get();
+        isLost = !status.connected() || !isViewCurrent.getAsBoolean();
+        if (isProbing && status.lastAnswerAgeNs() <= nowNs - probedNs) {
+            isProbing = false;
+        }
+        if (!isProbing && shortestIntervalNs < CLIENT_PROBE_NS && status.lastAnswerAgeNs() >= shortestIntervalNs / 2) {
+            isProbing = true;
+            probedNs = nowNs;
+            probe.run();
+        }
+    }
+
+    /** Whether, at the last poll, the gateway had no cluster or its events were late. */
+    boolean isLost() {
+        return isLost;
+    }
+
+    /** Whether a session with this heartbeat interval must not rely on the gateway. */
+    boolean isStale(final long nowNs, final long intervalNs) {
+        return isLost || isProbing && nowNs - probedNs >= intervalNs;
+    }
+}

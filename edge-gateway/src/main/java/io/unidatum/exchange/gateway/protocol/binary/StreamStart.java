@@ -1,0 +1,160 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import io.unidatum.exchange.client.view.AccountView;
+import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.gateway.core.account.Execution;
+import io.unidatum.exchange.gateway.core.account.MissedFills;
+import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.sbe.session.StreamKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Takes one session from the sequence that it has to the live events. If the replay window reaches back that far, it
+ * is replayed. Otherwise the session gets the missed fills from the ledger, and then a snapshot that says whether any
+ * are still missing. The steps run on several threads, but one after another.
+ */
+final class StreamStart {
+    private static final Duration VIEW_WAIT = Duration.ofSeconds(3);
+
+    /** New fills may leave the window while the ledger is read, so with a lagging ledger the rounds would not end. */
+    private static final int MAX_LEDGER_ROUNDS = 4;
+
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+    private final MessageEncoder encoder = new MessageEncoder();
+    private final ReadModel readModel;
+    private final PrivateEvents events;
+    private final MissedFills missedFills;
+    private final long account;
+    private final long after;
+    private final Target target;
+    private int ledgerRounds;
+    private long fillsMissingAfter;
+    private boolean isResumed;
+
+    /** Receives the frames. */
+    interface Target {
+        /** Sends missed fills. The result completes when there is room for more, and fails if the session has ended. */
+        CompletionStage<?> onMissed(Frames frames);
+
+        /**
+         * Sends the last frames before the live events. It is called on the read model's thread, after the batches with
+         * the events up to the sequence and before any later ones.
+         */
+        void onCaughtUp(Frames frames, long sequence);
+    }
+
+    /** {@code after} is the last sequence that the client has, or 0 for none. */
+    StreamStart(
+            final ReadModel readModel,
+            final PrivateEvents events,
+            final MissedFills missedFills,
+            final long account,
+            final long after,
+            final Target target) {
+        this.readModel = readModel;
+        this.events = events;
+        this.missedFills = missedFills;
+        this.account = account;
+        this.after = after;
+        this.target = target;
+    }
+
+    /** Returns a future that fails if the read model does not catch up in time. */
+    CompletableFuture<Void> run() {
+        return readModel.isBeyondJournal(after).thenCompose(isBeyond -> {
+            if (isBeyond) {
+                // The client has seen a history that the exchange has lost, so nothing can be said about its fills.
+                fillsMissingAfter = after;
+            }
+            return continueAfter(isBeyond ? 0 : after);
+        });
+    }
+
+    private CompletableFuture<Void> continueAfter(final long known) {
+        return readModel
+                .query(account, known, VIEW_WAIT, view -> continueAfter(known, view))
+                .thenCompose(Function.identity());
+    }
+
+    private CompletableFuture<Void> continueAfter(final long known, final ExchangeView view) {
+        final Frames frames = new Frames();
+        final AccountView owner = view.account(account);
+        final boolean mayHaveFills = known != 0 && owner != null && ExchangeHistory.lastFill(owner) > known;
+        // The ledger supplies nothing but fills, so a snapshot must follow it, and a replay matters only for its fills.
+        final boolean usedLedger = ledgerRounds > 0;
+        final boolean isReplayed = known != 0 && events.canReplay(known) && (mayHaveFills || !usedLedger);
+        if (isReplayed) {
+            resume(frames);
+            events.replay(account, known, frames);
+        } else if (mayHaveFills) {
+            if (ledgerRounds < MAX_LEDGER_ROUNDS) {
+                return readLedger(known, ExchangeHistory.lastFill(owner), view.sequence());
+            }
+            onMissing(known);
+        }
+        if (!isReplayed || usedLedger) {
+            snapshot(owner, view.sequence(), frames);
+        }
+        frames.add(encoder.frame(), encoder.through(view.sequence(), view.time()));
+        target.onCaughtUp(frames, view.sequence());
+        return DONE;
+    }
+
+    private CompletableFuture<Void> readLedger(final long known, final long lastFill, final long viewSequence) {
+        ledgerRounds++;
+        return missedFills.read(account, known, lastFill, this::onFills).thenCompose(isComplete -> {
+            if (!isComplete) {
+                onMissing(known);
+                ledgerRounds = MAX_LEDGER_ROUNDS;
+            }
+            return continueAfter(viewSequence);
+        });
+    }
+
+    private CompletionStage<?> onFills(final List<Execution> fills) {
+        final Frames frames = new Frames();
+        if (!fills.isEmpty()) {
+            resume(frames);
+        }
+        for (final Execution execution : fills) {
+            frames.add(encoder.frame(), encoder.fill(execution.order(), execution.fill()));
+            frames.add(encoder.frame(), encoder.order(execution.order()));
+        }
+        return target.onMissed(frames);
+    }
+
+    private void onMissing(final long known) {
+        if (fillsMissingAfter == 0) {
+            fillsMissingAfter = known;
+        }
+    }
+
+    private void resume(final Frames frames) {
+        if (!isResumed) {
+            isResumed = true;
+            frames.add(encoder.frame(), encoder.start(StreamKind.RESUMED, after, 0));
+        }
+    }
+
+    private void snapshot(final AccountView owner, final long sequence, final Frames frames) {
+        final byte[] frame = encoder.frame();
+        frames.add(frame, encoder.start(StreamKind.SNAPSHOT, sequence, fillsMissingAfter));
+        if (owner == null) {
+            return;
+        }
+        readModel.admitList(owner.openOrders().size());
+        frames.add(frame, encoder.account(owner, sequence));
+        owner.balances().forEach(balance -> frames.add(frame, encoder.balance(balance, sequence)));
+        owner.openOrders().forEach(order -> frames.add(frame, encoder.order(order, sequence)));
+        owner.protections().values().forEach(protection -> frames.add(frame, encoder.protection(protection, sequence)));
+        if (owner.deadManDeadline() != 0) {
+            frames.add(frame, encoder.deadMan(owner, sequence));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.unidatum.exchange.gateway.protocol.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.client.ClusterClientStatus;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ClusterWatchTest {
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private long nowNs;
+    private long answeredNs;
+    private boolean isViewCurrent = true;
+    private int probes;
+
+    private final ClusterWatch watch = new ClusterWatch(
+            () -> new ClusterClientStatus(true, 0, 0, nowNs - answeredNs, 0, 0, 0, ""),
+            () -> isViewCurrent,
+            () -> probes++);
+
+    @Test
+    void shouldBeStaleWithinTwoIntervalsOfTheLastAnswerAndRecoverWithTheNext() {
+        assertThat(isStaleAt(INTERVAL_NS / 2)).isFalse();
+        assertThat(isStaleAt(INTERVAL_NS)).isFalse();
+        assertThat(isStaleAt(2 * INTERVAL_NS)).isTrue();
+        assertThat(probes).isEqualTo(1);
+
+        answeredNs = nowNs;
+
+        assertThat(isStaleAt(nowNs + 1)).isFalse();
+    }
+
+    @Test
+    void shouldNotMistakeAnIdleClusterThatWasNotAskedForASilentOne() {
+        nowNs = 4 * INTERVAL_NS;
+        watch.poll(nowNs, Long.MAX_VALUE);
+
+        assertThat(probes).isZero();
+        assertThat(isStaleAt(nowNs)).isFalse();
+    }
+
+    @Test
+    void shouldBeStaleWhileEventsAreLate() {
+        isViewCurrent = false;
+
+        assertThat(isStaleAt(0)).isTrue();
+    }
+
+    private boolean isStaleAt(final long timeNs) {
+        nowNs = timeNs;
+        watch.poll(nowNs, INTERVAL_NS);
+        return watch.isStale(nowNs, INTERVAL_NS);
+    }
+}
