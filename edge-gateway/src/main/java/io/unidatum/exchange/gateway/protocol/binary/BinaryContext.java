@@ -61,14 +61,14 @@ public final class BinaryContext {
             name = "BINARY_WINDOW",
             max = 4_096,
             allowed = "a number of commands",
-            text = "Maximum commands in flight per binary session")
+            text = "Maximum commands in flight per binary session; as many more may reduce risk, as cancels do")
     public int maxInFlight = 256;
 
     @Setting(
             name = "BINARY_MAX_COMMANDS_PER_SECOND",
             min = CommandRules.MAX_BATCH_COMMANDS,
             max = 1_000_000,
-            text = "Maximum commands per second and binary session, cancels included")
+            text = "Maximum commands per second and binary session; as many more may reduce risk, as cancels do")
     public int maxCommandsPerSecond = 10_000;
 
     public TlsFiles tls = TlsFiles.NONE;
