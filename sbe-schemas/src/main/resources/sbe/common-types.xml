@@ -15,7 +15,7 @@
     <composite name="messageHeader" description="Standard SBE header before every message">
         <type name="blockLength" primitiveType="uint16" description="Length of the fixed block that follows"/>
         <type name="templateId" primitiveType="uint16" description="The message's id within its schema"/>
-        <type name="schemaId" primitiveType="uint16" description="1 order entry, 2 events, 3 market data, 4 snapshot, 5 session"/>
+        <type name="schemaId" primitiveType="uint16" description="1 order entry, 2 events, 3 market data, 4 snapshot, 5 session, 6 public data, 7 traders.xml"/>
         <type name="version" primitiveType="uint16" description="Schema version the sender encoded with"/>
     </composite>
     <composite name="groupSizeEncoding" description="Standard header of a repeating group">

@@ -13,6 +13,7 @@ public enum Tool {
     CHROMEDRIVER,
     CHROMIUM,
     COMPOSE_SCHEMA,
+    CXX,
     GIT,
     HAPROXY,
     JQ,

@@ -66,6 +66,7 @@ public final class DocsBuilder {
 
         final ObjectMapper json = new ObjectMapper();
         final Contents contents = Contents.of(pages);
+        files.put(TraderSchema.PATH, bytes(new TraderSchema(pages.get("schemas"), files).xml()));
         final Schemas schemas = Schemas.of(pages.get("schemas"));
         files.put("schemas.json", json.writerWithDefaultPrettyPrinter().writeValueAsBytes(schemas.index(files)));
         files.putAll(schemas.versioned(files));

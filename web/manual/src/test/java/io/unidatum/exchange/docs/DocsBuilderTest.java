@@ -120,7 +120,7 @@ class DocsBuilderTest {
         assertThat(version.findValuesAsText("url"))
                 .contains("/docs/schemas/v1/openapi.yaml", "/docs/schemas/v1/fix/orders.xml")
                 .allMatch(url -> files.containsKey(url.substring("/docs/".length())));
-        assertThat(version.findValuesAsText("sbe_schema_id")).containsExactly("1", "6", "5");
+        assertThat(version.findValuesAsText("sbe_schema_id")).containsExactly("1", "6", "5", "7");
         assertThat(text("schemas/v1/sbe/session.xml")).contains("<xi:include href=\"common-types.xml\"/>");
         assertThat(files).containsKey("schemas/v1/sbe/common-types.xml");
     }

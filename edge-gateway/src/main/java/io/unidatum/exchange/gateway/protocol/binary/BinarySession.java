@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
+import org.agrona.MutableDirectBuffer;
 
 /** The state and buffers of one client connection. Confined to the binary port's event loop. */
 final class BinarySession {
@@ -78,6 +79,7 @@ final class BinarySession {
     private State state = State.CONNECTED;
     private Buffer out = Buffer.buffer(MIN_BUFFER_LENGTH);
     private Future<Void> lastWrite = Future.succeededFuture();
+    private boolean usesTraderSchema;
     private long written;
     private long drained;
     private long allowedUntil;
@@ -141,6 +143,20 @@ final class BinarySession {
         }
     }
 
+    /** Translates a message of the traders' schema, if the client has chosen that schema with its first message. */
+    void translate(final MutableDirectBuffer buffer, final int offset, final int length) {
+        if (state == State.CONNECTED) {
+            usesTraderSchema = TraderHeaders.isOfTraderSchema(buffer, offset);
+        }
+        if (usesTraderSchema) {
+            TraderHeaders.toSource(buffer, offset, length);
+        }
+    }
+
+    boolean usesTraderSchema() {
+        return usesTraderSchema;
+    }
+
     /**
      * Charges commands to the session's rate limit. Returns false if they would exceed it. Those that reduce risk have
      * a second allowance of the same size, which no others can use up.
@@ -154,13 +170,13 @@ final class BinarySession {
         if (state == State.ENDED) {
             return;
         }
-        out.appendBytes(frame, offset, length);
+        append(frame, offset, length);
         server.dirty(this);
         if (waiting() > queueBytes && written + out.length() > allowedUntil) {
             server.counters().onLogout(LogoutReason.SLOW_CONSUMER);
             out = Buffer.buffer();
             final int logout = server.messages().logout(LogoutReason.SLOW_CONSUMER, "you read too slowly: read faster");
-            out.appendBytes(server.messages().frame(), 0, logout);
+            append(server.messages().frame(), 0, logout);
             finish(0);
         }
     }
@@ -248,6 +264,14 @@ final class BinarySession {
 
     void onClosed() {
         state = State.ENDED;
+    }
+
+    private void append(final byte[] frames, final int offset, final int length) {
+        final int start = out.length();
+        out.appendBytes(frames, offset, length);
+        if (usesTraderSchema) {
+            TraderHeaders.fromSource(out, start);
+        }
     }
 
     private long waiting() {

@@ -254,6 +254,7 @@ public final class BinaryVerticle extends VerticleBase {
 
     private boolean onMessage(
             final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
+        session.translate(buffer, offset, length);
         switch (session.state()) {
             case CONNECTED:
                 return CommandGate.schemaId(buffer, offset) == SubscribeDecoder.SCHEMA_ID

@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
 import io.unidatum.exchange.sbe.session.LogoutReason;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.LinkedHashMap;
@@ -31,6 +32,7 @@ final class MarketDataSession implements MarketListener {
     private final MarketDataSessions.Parts parts;
     private final MarketHub hub;
     private final NetSocket socket;
+    private final boolean usesTraderSchema;
     private final BiConsumer<LogoutReason, String> end;
     private long writableNs = System.nanoTime();
     private long subscribedNs = writableNs;
@@ -45,10 +47,14 @@ final class MarketDataSession implements MarketListener {
 
     /** {@code end} sends a Logout with the reason and closes the connection. */
     MarketDataSession(
-            final MarketDataSessions.Parts parts, final NetSocket socket, final BiConsumer<LogoutReason, String> end) {
+            final MarketDataSessions.Parts parts,
+            final NetSocket socket,
+            final boolean usesTraderSchema,
+            final BiConsumer<LogoutReason, String> end) {
         this.parts = parts;
         this.hub = parts.markets().hub();
         this.socket = socket;
+        this.usesTraderSchema = usesTraderSchema;
         this.end = end;
     }
 
@@ -149,7 +155,7 @@ final class MarketDataSession implements MarketListener {
         final int limit = parts.limits().webSocketQueueBytes;
         unread.addAndGet(frame.length);
         ClientChannel.of(socket)
-                .track(socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(frame))), frame.length)
+                .track(socket.write(inClientSchema(frame)), frame.length)
                 .onComplete(done -> {
                     if (done.failed()) {
                         onClosed();
@@ -159,6 +165,16 @@ final class MarketDataSession implements MarketListener {
                         parts.markets().loop().execute(this::catchUp);
                     }
                 });
+    }
+
+    /** All subscribers share the frame, so its header can be translated only in a copy. */
+    private Buffer inClientSchema(final byte[] frame) {
+        if (!usesTraderSchema) {
+            return BufferInternal.buffer(Unpooled.wrappedBuffer(frame));
+        }
+        final Buffer copy = Buffer.buffer(frame);
+        TraderHeaders.fromSource(copy, 0);
+        return copy;
     }
 
     private void catchUp() {

@@ -109,7 +109,10 @@ public final class MarketDataSessions {
     private Reader open(final BinarySession session) {
         session.state(BinarySession.State.MARKET_DATA);
         final MarketDataSession data = new MarketDataSession(
-                parts, session.socket(), (reason, text) -> server.onLoop(() -> session.end(reason, text)));
+                parts,
+                session.socket(),
+                session.usesTraderSchema(),
+                (reason, text) -> server.onLoop(() -> session.end(reason, text)));
         // A message names one symbol only, so a client must be able to send all of its subscriptions at once.
         return new Reader(data, ClientWebSocket.messageLimit(parts.limits().maxSubscriptionsPerConnection));
     }
