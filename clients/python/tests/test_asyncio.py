@@ -4,6 +4,7 @@ import asyncio
 import threading
 import unittest
 from collections.abc import AsyncIterator
+from unittest import mock
 
 from fixtures import BID, SYMBOL, RelayedTest, Update, fill_of, other, trade
 from scripted import Reply, refusal, scripted
@@ -38,6 +39,30 @@ class AsyncClientTest(RelayedTest, unittest.IsolatedAsyncioTestCase):
         self.relay.close()
         with self.assertRaisesRegex(ExchangeError, "^UNREACHABLE"):
             await impatient.send_batch(orders=[BID])
+
+    async def test_lets_a_cancel_pass_the_orders_that_wait_for_a_connection(self) -> None:
+        arrived, cancelled = asyncio.Event(), asyncio.Event()
+        requests: list[bytes] = []
+
+        async def respond(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            requests.append((await reader.read(65536)).split()[0])
+            (cancelled if requests[-1] == b"DELETE" else arrived).set()
+            await cancelled.wait()
+            writer.write(b"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}")
+            await reader.read()
+            writer.close()
+
+        server = await asyncio.start_server(respond, "127.0.0.1", 0)
+        self.addCleanup(server.close)
+        self.enterContext(mock.patch("unidatum.async_session.MAX_CONNECTIONS", 1))
+        async with AsyncClient(f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}", timeout=60) as client:
+            sent, waiting = (asyncio.create_task(client.send_batch(orders=[BID])) for _ in range(2))
+            await arrived.wait()
+            await client.cancel_all_orders(symbol=SYMBOL)
+            await sent
+            with self.assertRaisesRegex(ExchangeError, "^PASSED_OVER"):
+                await waiting
+        self.assertEqual(requests, [b"POST", b"DELETE"])
 
     async def test_names_the_order_of_a_cancelled_call(self) -> None:
         arrived = threading.Event()

@@ -3,6 +3,7 @@
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
 from fixtures import BID, SYMBOL, RelayedTest, Update, bid, client, fill_of, is_snapshot, other, trade, until
 from unidatum import api
@@ -107,6 +108,30 @@ class StreamTest(RelayedTest):
             next(stream)
             self.assertEqual(client.get_order(order["order_id"])["status"], "new")
         self.assertEqual(next_cancelled(stream)["order_id"], order["order_id"])
+
+    def test_stays_out_once_superseded_and_confirms_only_a_real_logout(self) -> None:
+        first = self.relayed.open_connection(grace_ms=300_000)
+        second = client.open_connection(grace_ms=300_000, connection_id=first.id)
+        self.assertFalse(first.close())
+        self.assertRegex(str(first.error), "^CONNECTION_SUPERSEDED")
+        self.assert_fails(
+            "CONNECTION_SUPERSEDED", lambda: self.relayed.send_batch(orders=[BID], connection_id=first.id)
+        )
+        self.assertTrue(second.close())
+
+    def test_does_not_confirm_a_logout_that_never_arrived(self) -> None:
+        connection = self.relayed.open_connection(grace_ms=0, reconnect_for=0)
+        self.relay.passes_request = lambda _: False
+        self.assertFalse(connection.close())
+        self.assertIsNotNone(connection.error)
+
+    def test_says_that_archived_fills_cannot_be_delivered(self) -> None:
+        page = {"fills": [], "archived": {"from": "2024-01-01", "to": "2024-02-01"}}
+        with mock.patch.object(self.relayed, "request", return_value=page):
+            stream = self.relayed.watch_account(after="0")
+            notice = until(stream, lambda message: message["type"] == "warning")[-1]
+            self.assertRegex(str(notice.get("warning")), "^HISTORY_ARCHIVED.* 2024-01-01 to 2024-02-01")
+            self.assertEqual(next(stream), {**notice, "warning": None})
 
     def test_reports_a_logical_connection_that_has_expired(self) -> None:
         expired = threading.Event()

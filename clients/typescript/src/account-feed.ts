@@ -14,11 +14,16 @@ export class AccountFeed extends Feed<AccountUpdate> {
   readonly #seen = new Set<string>();
   #sequence = 0;
   #snapshotPartsLeft = 0;
+  #warning: string | null = null;
+  /** Only a stored position can be old enough to lie in an archived period. */
+  #mayBeArchived: boolean;
+  readonly #notices: (string | null)[] = [];
 
   constructor(client: Operations, after?: string) {
     super(client, "account");
     if (after != null && !/^\d+(:\d+)*$/.test(after)) throw new RangeError("after must be a stream's position or a trade id");
     this.origin = this.position = after?.toString();
+    this.#mayBeArchived = after != null;
   }
 
   override async start(signal: AbortSignal): Promise<void> {
@@ -32,6 +37,7 @@ export class AccountFeed extends Feed<AccountUpdate> {
   }
 
   override async *read(message: AccountUpdate, signal: AbortSignal): AsyncGenerator<AccountUpdate, void> {
+    if (message.type === "warning" || message.snapshot) this.#warning = message.warning ?? null;
     if (message.type === "warning") {
       yield message;
       return;
@@ -48,8 +54,10 @@ export class AccountFeed extends Feed<AccountUpdate> {
     if (this.#snapshotPartsLeft > 0) {
       if (--this.#snapshotPartsLeft > 0) return;
       for await (const fill of this.#fillsSincePosition(signal)) {
+        yield* this.#takeNotices(account);
         if (this.#advance(fill)) yield { type, channel, account, sequence, snapshot: false, event: "fill", fill };
       }
+      yield* this.#takeNotices(account);
     }
     this.parameters.from_sequence = sequence;
   }
@@ -73,7 +81,18 @@ export class AccountFeed extends Feed<AccountUpdate> {
   #fillsSincePosition(signal: AbortSignal): AsyncGenerator<api.OwnFill, void> {
     const [trade, ...orders] = this.position!.split(":");
     const after = orders.length > 0 ? String(BigInt(trade) - 1n) : trade;
-    return this.client.iterFills({ after, min_sequence: this.#sequence }, { signal });
+    return this.client.iterFills({ after, min_sequence: this.#sequence }, { signal, onArchived: (period) => this.#onArchived(period) });
+  }
+
+  #onArchived({ from, to }: { from: string; to: string }): void {
+    if (!this.#mayBeArchived) return;
+    this.#mayBeArchived = false;
+    // The gateway's own warning follows, since programs pause until a warning is cleared.
+    this.#notices.push(`HISTORY_ARCHIVED: any fills from ${from} to ${to} cannot be delivered`, this.#warning);
+  }
+
+  #takeNotices(account: string): api.WarningMessage[] {
+    return this.#notices.splice(0).map((warning) => ({ type: "warning", channel: "account", account, warning }));
   }
 
   /** Moves the position past a fill. Returns false if it was past it already. */

@@ -67,8 +67,9 @@ export class Caller extends Session {
       const page = await this.call<Arguments>(operation, { ...given, [cursor]: from }, options);
       // A loop over the rows would not notice that some are missing.
       if (page.warning) throw new ExchangeError("HISTORY_UNAVAILABLE", String(page.warning), 503);
-      yield* page[operation.rows!] as T[];
       const archived = page.archived as { from: string; to: string } | undefined;
+      if (archived) options?.onArchived?.(archived);
+      yield* page[operation.rows!] as T[];
       // Streams catch up from the id of their last row, which may be archived although nothing was missed.
       if (archived && given.from != null) {
         throw new ExchangeError("HISTORY_ARCHIVED", `the history from ${archived.from} to ${archived.to} is archived`, 410);

@@ -1,6 +1,7 @@
 // The generated operations, and the streams.
 import { AccountFeed, type AccountUpdate } from "./account-feed.ts";
 import { Connection, type ConnectionOptions } from "./connection.ts";
+import { isSuperseded } from "./errors.ts";
 import { Feed } from "./feed.ts";
 import { Operations } from "./generated/operations.ts";
 import type * as api from "./generated/schemas.ts";
@@ -69,8 +70,13 @@ export class Client extends Operations {
   async openConnection(options: ConnectionOptions = {}): Promise<Connection> {
     const connection = new Connection(this, options);
     this.#connections.add(connection);
-    void connection.ended.then(() => this.#connections.delete(connection));
-    return connection.open();
+    void connection.ended.then(() => {
+      this.#connections.delete(connection);
+      if (this.holders.get(connection.id) === connection && !isSuperseded(connection.error)) this.holders.delete(connection.id);
+    });
+    await connection.open();
+    this.holders.set(connection.id, connection);
+    return connection;
   }
 
   /** Ends requests, streams and logical connections. A later call connects again. */

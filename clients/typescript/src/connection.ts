@@ -1,5 +1,6 @@
 // A logical connection: the exchange cancels its orders when the program is gone for longer than a grace period.
 import { randomInt } from "node:crypto";
+import { ExchangeError } from "./errors.ts";
 import { Feed, type Message } from "./feed.ts";
 import type { Operations } from "./generated/operations.ts";
 import type * as api from "./generated/schemas.ts";
@@ -33,11 +34,12 @@ export class Connection {
   readonly id: string;
   /** Resolves when the connection has ended. */
   readonly ended: Promise<void>;
-  /** Why it has ended, unless it was closed. */
+  /** Why it has ended, unless the exchange has confirmed its logout. */
   error?: Error;
   readonly #subscription: Subscription<Update>;
   readonly #onExpired: () => void;
   #isClosing = false;
+  #isLoggedOut = false;
 
   constructor(client: Operations, options: ConnectionOptions) {
     options.signal?.throwIfAborted();
@@ -53,6 +55,11 @@ export class Connection {
     return this.#subscription.connected;
   }
 
+  /** Set while the gateway's heartbeats say that it is behind the cluster or has lost it. */
+  get warning(): string | undefined {
+    return this.#subscription.warning;
+  }
+
   async open(): Promise<this> {
     const updates = this.#subscription.items();
     await updates.next().catch((error) => {
@@ -65,23 +72,32 @@ export class Connection {
     return this;
   }
 
-  /** Logs out, which cancels the connection's orders. */
-  async close(): Promise<void> {
+  /** Logs out. Returns whether the exchange has confirmed that the orders are cancelled; if not, see `error`. */
+  async close(): Promise<boolean> {
     this.#isClosing = true;
     // Without a socket, the next one sends it; failing that, the grace period cancels the orders.
     this.#subscription.send({ type: "logout" });
     await sleep(this.#subscription.feed.client.timeoutMs, this.#subscription.signal);
+    if (!this.#isLoggedOut && !this.error) {
+      this.error = new ExchangeError("IN_DOUBT", "the logout was not confirmed: the orders may still be open", 504);
+      this.#warn(`has ended: ${this.error}`);
+    }
     this.#subscription.stop();
+    return this.#isLoggedOut;
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
   }
 
   async #keepOpen(updates: AsyncGenerator<Update, void>): Promise<void> {
     try {
       for await (const update of updates) {
-        if (update.type === "logged_out") return;
+        if (update.type === "logged_out") {
+          // Without the id, the socket no longer held the connection, and nothing was cancelled.
+          this.#isLoggedOut = update.connection_id !== undefined;
+          return;
+        }
         if (this.#isClosing) this.#subscription.send({ type: "logout" });
         else if (!update.resumed) this.#onExpired();
       }

@@ -25,3 +25,7 @@ export class ExchangeError extends Error {
     return this.status === 429 || this.status >= 500 || this.code === "UNREACHABLE";
   }
 }
+
+export const SUPERSEDED = "CONNECTION_SUPERSEDED";
+
+export const isSuperseded = (error: unknown): boolean => error instanceof ExchangeError && error.code === SUPERSEDED;

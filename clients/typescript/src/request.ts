@@ -1,7 +1,8 @@
 // One request across its attempts: decides whether to send it again, and what a failure means.
 import { randomUUID } from "node:crypto";
 import { clientIdsOf, newKey, withClientIds } from "./client-ids.ts";
-import { ExchangeError } from "./errors.ts";
+import { Effect } from "./effect.ts";
+import { ExchangeError, isSuperseded } from "./errors.ts";
 import { toJson } from "./values.ts";
 
 const MAX_ATTEMPTS = 12;
@@ -13,6 +14,8 @@ export interface CallOptions {
   signal?: AbortSignal;
   /** Retries for less time than the client does; 0 for a single attempt. */
   retryForMs?: number;
+  /** Called by the `iter` methods for each page that skips an archived period. */
+  onArchived?: (period: { from: string; to: string }) => void;
 }
 
 export interface RequestOptions extends CallOptions {
@@ -35,7 +38,12 @@ export class Request {
   readonly text?: string;
   readonly headers: Headers;
   readonly changes: boolean;
+  readonly effect: Effect;
   inDoubt = false;
+  /** Whether a later request has ended what this one sets up, so that it must not be sent any more. */
+  isObsolete = false;
+  /** The attempt that awaits its response. */
+  sending?: Promise<unknown>;
   readonly #repeatable: boolean;
   readonly #clientOrderIds: (string | undefined)[];
   #attempts = 0;
@@ -50,6 +58,7 @@ export class Request {
     // As plain JSON first, since an order may be an object with its own toJSON.
     const sent = body && options.placesOrders ? withClientIds(JSON.parse(toJson(body)), this.idempotencyKey!) : body;
     this.text = sent && toJson(sent);
+    this.effect = new Effect(method, path, JSON.parse(this.text ?? "{}") ?? {});
     this.#clientOrderIds = clientIdsOf(sent ?? {});
     this.#repeatable = repeatable;
   }
@@ -59,7 +68,7 @@ export class Request {
   }
 
   get canFill(): boolean {
-    return ["POST", "PUT"].includes(this.method) && /^\/api\/v1\/(orders|quotes)/.test(this.path);
+    return ["POST", "PUT"].includes(this.method) && /^\/api\/v1\/(orders|quotes)/.test(this.path) && !this.effect.reducesRisk;
   }
 
   /** The milliseconds until the next attempt; Infinity if there is to be none. */
@@ -81,7 +90,7 @@ export class Request {
   failure(last: ExchangeError): ExchangeError {
     let error = last;
     // These errors say nothing about an earlier attempt.
-    if (this.inDoubt && (last.transient || [401, 408].includes(last.status))) {
+    if (this.inDoubt && (last.transient || [401, 408].includes(last.status) || isSuperseded(last))) {
       const ids = this.#clientOrderIds.filter(Boolean).join(", ");
       const names = `${ids && `client_order_id ${ids}; `}idempotency_key ${this.idempotencyKey}`;
       const advice = `check whether the request took effect before you send it again: ${names} (${last.message})`;
@@ -94,6 +103,6 @@ export class Request {
   }
 
   #delay(): number {
-    return ++this.#attempts < MAX_ATTEMPTS ? backOff(this.#attempts) : Infinity;
+    return ++this.#attempts < MAX_ATTEMPTS && !this.isObsolete ? backOff(this.#attempts) : Infinity;
   }
 }

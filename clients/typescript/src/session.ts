@@ -1,7 +1,7 @@
 // Signed requests, repeated until their outcome is known. Needs nothing but Node.js.
 import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { ExchangeError } from "./errors.ts";
+import { ExchangeError, isSuperseded, SUPERSEDED } from "./errors.ts";
 import { transmit } from "./http.ts";
 import { optionsFor } from "./operation-options.ts";
 import { Request, type RequestOptions, type Response } from "./request.ts";
@@ -14,6 +14,8 @@ export { ExchangeError };
 const MAX_RETRY_MS = 14_000;
 // A gateway that responds without a warning is at most this far behind the cluster.
 const MAX_LAG_MS = 5000;
+// How long a cancel waits for the responses to orders that it would cancel. HTTP does not keep connections in order.
+const MAX_CANCEL_WAIT_MS = 1000;
 
 /** The address, and the credentials if none are given, come from the environment. */
 export interface Options {
@@ -47,6 +49,9 @@ export class Session {
   readonly reconnectForMs: number;
   /** Of the latest change made through this session. */
   sequence = 0;
+  /** The logical connections that are open or superseded, by id. */
+  protected readonly holders = new Map<string, { error?: Error }>();
+  readonly #requests = new Set<Request>();
   readonly #secret: Buffer;
   readonly #retryForMs: number;
   readonly #holds = new Set<Promise<void>>();
@@ -87,11 +92,15 @@ export class Session {
   ): Promise<T> {
     const request = new Request(method, path, body, headers, repeatable, options);
     const call = following(options.signal, this.closing);
+    const sending = this.#stopObsolete(request);
+    this.#requests.add(request);
     try {
+      if (sending.length > 0) await Promise.race([Promise.allSettled(sending), sleep(MAX_CANCEL_WAIT_MS, call.signal)]);
       if (request.canFill && this.#holds.size > 0) await Promise.all(this.#holds);
       call.signal.throwIfAborted();
       return (await this.#perform(request, options, call.signal)) as T;
     } finally {
+      this.#requests.delete(request);
       call.abort();
     }
   }
@@ -116,17 +125,34 @@ export class Session {
     void event.then(() => this.#holds.delete(event));
   }
 
+  /** Ends the retries that would undo a request, and returns their attempts that are on the way. */
+  #stopObsolete(request: Request): Promise<unknown>[] {
+    const obsolete = [...this.#requests].filter((earlier) => request.effect.ends(earlier.effect));
+    for (const earlier of obsolete) earlier.isObsolete = true;
+    return obsolete.flatMap((earlier) => earlier.sending ?? []);
+  }
+
+  #checkStillWanted(request: Request): void {
+    if (request.isObsolete) throw new ExchangeError("PASSED_OVER", "a later cancel of this client came first, so this was not sent", 503);
+    if (isSuperseded(this.holders.get(request.headers.get("X-Connection-Id") ?? "")?.error) && !request.effect.reducesRisk) {
+      throw new ExchangeError(SUPERSEDED, "another session has taken over this connection, so this was not sent", 409);
+    }
+  }
+
   async #perform(request: Request, options: RequestOptions, signal: AbortSignal): Promise<Response> {
     const deadline = Date.now() + Math.min(this.#retryForMs, options.retryForMs ?? Infinity);
     const mayRepeat = async (delayMs: number) => {
       if (!(Date.now() + delayMs <= deadline)) return false;
       await sleep(delayMs, signal);
-      return Date.now() <= deadline && !signal.aborted;
+      return Date.now() <= deadline && !signal.aborted && !request.isObsolete;
     };
     for (;;) {
       const minSequence = options.readsOwnWrites ? this.sequence : 0;
       try {
-        const response = await this.#attempt(request, minSequence, signal);
+        this.#checkStillWanted(request);
+        const attempt = this.#attempt(request, minSequence, signal);
+        request.sending = attempt;
+        const response = await attempt.finally(() => (request.sending = undefined));
         if (!request.changes) return response;
         this.#acknowledge(response.sequence ?? 0);
         if (!(await mayRepeat(request.delayAfterResponse(response)))) return response;

@@ -37,6 +37,8 @@ export interface StreamOptions {
 
 export class Subscription<T> {
   readonly feed: Feed<T>;
+  /** From the latest heartbeat. */
+  warning?: string;
   readonly #options: StreamOptions;
   readonly #stopper: AbortController;
   #socket?: WebSocket;
@@ -95,6 +97,7 @@ export class Subscription<T> {
       for await (const [text] of on(socket, "message", { close: ["close"], highWaterMark: MAX_QUEUED, signal: this.signal })) {
         const message = JSON.parse(String(text));
         if (message.type === "error") throw new ExchangeError(message.code, message.message);
+        if (message.type === "welcome" || message.type === "heartbeat") this.#onHealth(message.warning);
         if (message.type === "welcome") this.feed.greet(message).forEach((request) => socket.send(JSON.stringify(request)));
         yield message;
       }
@@ -106,6 +109,11 @@ export class Subscription<T> {
       clearTimeout(silence);
       socket.terminate();
     }
+  }
+
+  #onHealth(warning?: string): void {
+    if (warning && warning !== this.warning) process.emitWarning(`unidatum: the gateway of the ${this.feed.channel} stream warns: ${warning}`);
+    this.warning = warning;
   }
 
   #onEstablished(): void {

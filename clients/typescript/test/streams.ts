@@ -105,10 +105,27 @@ describe("a stream", () => {
     const second = await relayed.openConnection({ graceMs: 300_000, connectionId: first.id });
     await first.ended;
     assert.deepEqual([(first.error as ExchangeError).code, await openOrders()], ["CONNECTION_SUPERSEDED", [order_id]]);
+    assert.equal(await first.close(), false);
     const stream = relayed.watchAccount();
     await stream.next();
-    await second.close();
+    assert.equal(await second.close(), true);
     assert.equal((await nextCancelled(stream)).order_id, order_id);
+  });
+
+  it("places nothing for a logical connection that another client has taken over", async () => {
+    const first = await relayed.openConnection({ graceMs: 300_000 });
+    await using second = await client.openConnection({ graceMs: 300_000, connectionId: first.id });
+    await first.ended;
+    await assert.rejects(relayed.placeOrder({ ...bid, connection_id: second.id }), { code: "CONNECTION_SUPERSEDED" });
+    assert.deepEqual(await openOrders(), []);
+  });
+
+  it("says that archived fills cannot be delivered", async (test) => {
+    test.mock.method(relayed, "request", async () => ({ fills: [], archived: { from: "2024-01-01", to: "2024-02-01" } }));
+    await using stream = relayed.watchAccount({ after: "0" });
+    const notice = (await until(stream, (message) => message.type === "warning")).at(-1)!;
+    assert.match(String(notice.warning), /^HISTORY_ARCHIVED.* 2024-01-01 to 2024-02-01/);
+    assert.deepEqual((await stream.next()).value, { ...notice, warning: null });
   });
 
   it("reports a logical connection that has expired", async () => {

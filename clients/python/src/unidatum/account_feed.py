@@ -28,6 +28,10 @@ class AccountFeed(Feed):
         self._sequence = 0
         self._seen: set[str] = set()
         self._snapshot_parts_left = 0
+        self._warning: str | None = None
+        # Only a stored position can be old enough to lie in an archived period.
+        self._may_be_archived = after is not None
+        self._notices: list[str | None] = []
 
     async def start(self) -> None:
         # One attempt only, since orders wait for it. If it fails, the time of opening serves instead.
@@ -40,6 +44,8 @@ class AccountFeed(Feed):
         return [self.authentication(welcome), *super().greet(welcome)]
 
     async def read(self, message: Message) -> AsyncIterator[Any]:
+        if message["type"] == "warning" or message["snapshot"]:
+            self._warning = message.get("warning")
         if message["type"] == "warning":
             yield message
             return
@@ -58,8 +64,12 @@ class AccountFeed(Feed):
             if self._snapshot_parts_left:
                 return
             async for fill in self._fills_since_position():
+                for notice in self._take_notices(message["account"]):
+                    yield notice
                 if self._advance(fill):
                     yield head | {"snapshot": False, "event": "fill", "fill": fill}
+            for notice in self._take_notices(message["account"]):
+                yield notice
         self.parameters["from_sequence"] = self._sequence
 
     async def _find_origin(self, before: datetime | None, is_wanted: Callable[[], bool]) -> None:
@@ -82,7 +92,19 @@ class AccountFeed(Feed):
     def _fills_since_position(self) -> AsyncIterator[Any]:
         trade, *orders = str(self.position).split(":")
         query = {"after": int(trade) - 1 if orders else trade, "min_sequence": self._sequence}
-        return Call("GET", FILLS, query=query, is_wanted=self.is_wanted).rows(self.session, "fills")
+        call = Call("GET", FILLS, query=query, is_wanted=self.is_wanted, on_archived=self._on_archived)
+        return call.rows(self.session, "fills")
+
+    def _on_archived(self, period: dict[str, str]) -> None:
+        if self._may_be_archived:
+            self._may_be_archived = False
+            # The gateway's own warning follows, since programs pause until a warning is cleared.
+            text = f"HISTORY_ARCHIVED: any fills from {period['from']} to {period['to']} cannot be delivered"
+            self._notices = [text, self._warning]
+
+    def _take_notices(self, account: str) -> list[Message]:
+        notices, self._notices = self._notices, []
+        return [{"type": "warning", "channel": "account", "account": account, "warning": text} for text in notices]
 
     def _advance(self, fill: Message) -> bool:
         """Moves the position past a fill. Returns False if it was past it already."""

@@ -16,10 +16,12 @@ if TYPE_CHECKING:
     import httpx
 
 MAX_CONNECTIONS = 100
+# Only requests that reduce risk may use these.
+RESERVED_CONNECTIONS = 100
 
 
 class Closeable(Protocol):
-    async def aclose(self) -> None: ...
+    async def aclose(self) -> object: ...
 
 
 class AsyncSession(BaseSession):
@@ -27,6 +29,7 @@ class AsyncSession(BaseSession):
 
     _http: "httpx.AsyncHTTPTransport | None"
     _loop: asyncio.AbstractEventLoop | None
+    _connections: asyncio.Semaphore
     _resources: weakref.WeakSet[Closeable]
     _starting_streams: set[asyncio.Task[None]]
 
@@ -44,16 +47,32 @@ class AsyncSession(BaseSession):
     async def call_request(self, *arguments: Any) -> Any:
         return await self.request(*arguments)
 
-    async def _perform(self, request: Request) -> Any:
+    async def _repeat(self, request: Request) -> Any:
         if request.can_fill and self._starting_streams:
             # A stream that was opened before this order must not take the order's fill for its starting point.
             await asyncio.wait(self._starting_streams)
         try:
-            return await super()._perform(request)
+            return await super()._repeat(request)
         except asyncio.CancelledError as cancellation:
             if request.changes:
                 cancellation.add_note(request.advice)
             raise
+
+    async def _attempt(self, request: Request, min_sequence: int) -> Any:
+        if request.effect.reduces_risk:
+            return await super()._attempt(request, min_sequence)
+        # Requests wait here rather than in the transport's pool, where a later cancel could not stop them.
+        self._transport()
+        connections = self._connections
+        try:
+            async with asyncio.timeout(self.timeout):
+                await connections.acquire()
+        except TimeoutError as cause:
+            raise ExchangeError("UNREACHABLE", f"all connections to {self.url} are busy") from cause
+        try:
+            return await super()._attempt(request, min_sequence)
+        finally:
+            connections.release()
 
     async def aclose(self) -> None:
         """Ends streams, logical connections and requests. A later call connects again."""
@@ -101,7 +120,9 @@ class AsyncSession(BaseSession):
 
         # Connections belong to their event loop, and each asyncio.run() has a new one.
         if self._http is None or self._loop is not asyncio.get_running_loop():
-            limits = httpx.Limits(max_connections=MAX_CONNECTIONS, keepalive_expiry=MAX_IDLE_SECONDS)
+            self._connections = asyncio.Semaphore(MAX_CONNECTIONS)
+            most = MAX_CONNECTIONS + RESERVED_CONNECTIONS
+            limits = httpx.Limits(max_connections=most, keepalive_expiry=MAX_IDLE_SECONDS)
             self._http = httpx.AsyncHTTPTransport(verify=ssl.create_default_context(), limits=limits, proxy=self.proxy)
             self._loop = asyncio.get_running_loop()
         return self._http

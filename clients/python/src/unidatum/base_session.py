@@ -10,10 +10,10 @@ import time
 import weakref
 from abc import ABC, abstractmethod
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 from urllib.parse import urlsplit
 
-from .errors import ExchangeError
+from .errors import SUPERSEDED, ExchangeError, is_superseded
 from .proxy import proxy_for
 from .request import MAX_RETRY_SECONDS, Request
 
@@ -21,6 +21,10 @@ from .request import MAX_RETRY_SECONDS, Request
 MAX_IDLE_SECONDS = 10
 # A gateway that responds without a warning is at most this far behind the cluster.
 MAX_LAG_SECONDS = 5
+# How long a cancel waits for the responses to orders that it would cancel. HTTP does not keep connections in order.
+MAX_CANCEL_WAIT_SECONDS = 1
+# Blocking calls and asyncio have no common way to wait for an event.
+POLL_SECONDS = 0.002
 
 
 class Response(NamedTuple):
@@ -28,6 +32,12 @@ class Response(NamedTuple):
     headers: dict[str, str]
     """The names are in lower case."""
     content: bytes
+
+
+class Holder(Protocol):
+    """The holder of a logical connection."""
+
+    error: Exception | None
 
 
 class BaseSession(ABC):
@@ -75,6 +85,21 @@ class BaseSession(ABC):
         """For the SDK's own modules: calls request(), which a program may have overridden, whether or not it blocks."""
 
     async def _perform(self, request: Request) -> Any:
+        with self._lock:
+            obsolete = [earlier for earlier in list(self._requests) if request.effect.ends(earlier.effect)]
+            for earlier in obsolete:
+                earlier.is_obsolete = True
+            self._requests.add(request)
+        try:
+            deadline = time.monotonic() + MAX_CANCEL_WAIT_SECONDS
+            while any(earlier.is_sending for earlier in obsolete) and time.monotonic() < deadline:
+                await self._sleep(POLL_SECONDS)
+            return await self._repeat(request)
+        finally:
+            with self._lock:
+                self._requests.discard(request)
+
+    async def _repeat(self, request: Request) -> Any:
         # The wall clock, since the monotonic one stands still while a laptop sleeps.
         deadline = time.time() + self._retry_for
         times_closed = self._times_closed
@@ -83,7 +108,8 @@ class BaseSession(ABC):
             if delay is None or self._times_closed != times_closed:
                 return False
             await self._sleep(delay)
-            return time.time() <= deadline and self._times_closed == times_closed and request.is_wanted()
+            is_wanted = request.is_wanted() and not request.is_obsolete
+            return time.time() <= deadline and self._times_closed == times_closed and is_wanted
 
         while True:
             min_sequence = self.sequence if request.reads_own_writes else 0
@@ -112,6 +138,9 @@ class BaseSession(ABC):
     def _reset_process_state(self) -> None:
         """Creates what a forked child must not share with its parent."""
         self._lock = threading.RLock()
+        self._requests: set[Request] = set()
+        self.holders: dict[str, Holder] = {}
+        """For the SDK's own modules: the logical connections that are open or superseded, by id."""
 
     def _acknowledge(self, sequence: int) -> None:
         with self._lock:
@@ -143,7 +172,21 @@ class BaseSession(ABC):
             headers |= {"X-API-Key": self.key, "X-Timestamp": now, "X-Signature": signature}
         elif self.test_account:
             headers["X-Test-Account"] = self.test_account
-        return self._decode(path, await self._transmit(request.method, path, request.text.encode() or None, headers))
+        with self._lock:
+            self._check_still_wanted(request)
+            request.is_sending = True
+        try:
+            response = await self._transmit(request.method, path, request.text.encode() or None, headers)
+        finally:
+            request.is_sending = False
+        return self._decode(path, response)
+
+    def _check_still_wanted(self, request: Request) -> None:
+        if request.is_obsolete:
+            raise ExchangeError("PASSED_OVER", "a later cancel of this client came first, so this was not sent", 503)
+        holder = self.holders.get(request.headers.get("X-Connection-Id", ""))
+        if holder and is_superseded(holder.error) and not request.effect.reduces_risk:
+            raise ExchangeError(SUPERSEDED, "another session has taken over this connection, so this was not sent", 409)
 
     def _decode(self, path: str, response: Response) -> Any:
         text = response.content.decode(errors="replace")

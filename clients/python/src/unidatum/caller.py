@@ -30,6 +30,7 @@ class Call:
     places_orders: bool = False
     not_null: tuple[str, ...] = ()
     is_wanted: Callable[[], bool] = lambda: True
+    on_archived: Callable[[dict[str, str]], object] = lambda _: None
 
     async def send(self, session: BaseSession) -> Any:
         path = self.template.format(**{name: _segment(name, value) for name, value in self.path.items()})
@@ -63,6 +64,8 @@ class Call:
         cursor = "before" if "before" in self.query and self.query.get("after") is None else "after"
         while True:
             page = await self.page(session)
+            if "archived" in page:
+                self.on_archived(page["archived"])
             for row in page[name]:
                 yield row
             # Streams catch up from the id of their last row, which may be archived although nothing was missed.

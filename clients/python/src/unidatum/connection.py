@@ -12,6 +12,7 @@ from websockets.exceptions import WebSocketException
 
 from . import blocking
 from .base_session import BaseSession
+from .errors import ExchangeError, is_superseded
 from .feed import Feed, Message
 from .link import Link
 from .subscription import LOGGER, StreamOptions, Subscription
@@ -37,11 +38,17 @@ class BaseConnection:
         self.id = feed.id
         """Pass it as `connection_id` with each order that belongs to this connection."""
         self.error: Exception | None = None
-        """Why the connection has ended, unless it was closed."""
+        """Why the connection has ended, unless the exchange has confirmed its logout."""
         self._link, self._on_expired, self._timeout = link, on_expired, feed.session.timeout
         self._subscription = Subscription(feed, link, options)
         self._messages = self._subscription.items()
-        self._is_closing = False
+        self._is_closing = self._is_logged_out = False
+        self._holders = feed.session.holders
+
+    @property
+    def warning(self) -> str | None:
+        """Set while the gateway's heartbeats say that it is behind the cluster or has lost it."""
+        return self._subscription.warning
 
     @property
     def connected(self) -> bool:
@@ -50,11 +57,14 @@ class BaseConnection:
     async def _authenticate(self) -> None:
         if await anext(self._messages, None) is None:
             raise ConnectionAbortedError("the client was closed")
+        self._holders[self.id] = self
 
     async def _keep_open(self) -> None:
         try:
             async for message in self._messages:
                 if message["type"] == "logged_out":
+                    # Without the id, the socket no longer held the connection, and nothing was cancelled.
+                    self._is_logged_out = "connection_id" in message
                     self._link.stop()
                 elif self._is_closing:
                     await self._log_out()
@@ -67,6 +77,15 @@ class BaseConnection:
             LOGGER.error("connection %s has ended: %s", self.id, error)
         finally:
             self._link.stop()
+            if self._holders.get(self.id) is self and not is_superseded(self.error):
+                self._holders.pop(self.id, None)
+
+    def _finish_closing(self) -> bool:
+        self._link.stop()
+        if not self._is_logged_out and not self.error:
+            self.error = ExchangeError("IN_DOUBT", "the logout was not confirmed: the orders may still be open", 504)
+            LOGGER.error("connection %s has ended: %s", self.id, self.error)
+        return self._is_logged_out
 
     async def _log_out(self) -> None:
         self._is_closing = True
@@ -88,12 +107,12 @@ class Connection(BaseConnection):
         self._keeper = keeper
         return self
 
-    def close(self) -> None:
-        """Logs out, which cancels the connection's orders."""
+    def close(self) -> bool:
+        """Logs out. Returns whether the exchange has confirmed that the orders are cancelled; if not, see `error`."""
         blocking.run(self._log_out())
         if self._keeper and self._keeper is not threading.current_thread():
             self._keeper.join(self._timeout)
-        self._link.stop()
+        return self._finish_closing()
 
     def __enter__(self) -> Self:
         return self
@@ -112,13 +131,13 @@ class AsyncConnection(BaseConnection):
         self._keeper = asyncio.create_task(self._keep_open())
         return self
 
-    async def aclose(self) -> None:
-        """Logs out, which cancels the connection's orders."""
+    async def aclose(self) -> bool:
+        """Logs out. Returns whether the exchange has confirmed that the orders are cancelled; if not, see `error`."""
         await self._log_out()
         if self._keeper and not self._keeper.done():
             await asyncio.wait([self._keeper], timeout=self._timeout)
             self._keeper.cancel()
-        self._link.stop()
+        return self._finish_closing()
 
     close = aclose
 

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+SUPERSEDED = "CONNECTION_SUPERSEDED"
+
 
 class ExchangeError(Exception):
     """Go by `code`. IN_DOUBT: the request may have taken effect. UNREACHABLE: it has not."""
@@ -25,3 +27,7 @@ class ExchangeError(Exception):
     def __reduce__(self) -> tuple[Any, ...]:
         # By default, unpickling would call the constructor with the formatted text alone.
         return type(self), (self.code, self.message), self.__dict__
+
+
+def is_superseded(error: Exception | None) -> bool:
+    return isinstance(error, ExchangeError) and error.code == SUPERSEDED

@@ -8,7 +8,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from . import client_ids
-from .errors import ExchangeError
+from .effect import Effect
+from .errors import ExchangeError, is_superseded
 from .values import as_text, plain
 
 # The exchange remembers an idempotency key for 25 s, and takes a signature for 10 s: a later repetition could arrive
@@ -47,6 +48,10 @@ class Request:
         if places_orders:
             client_ids.assign(fields, self.headers["Idempotency-Key"])
         self.text = "" if body is None else json.dumps(fields)
+        self.effect = Effect(method, path, fields)
+        self.is_sending = False
+        self.is_obsolete = False
+        """Whether a later request has ended what this one sets up, so that it must not be sent any more."""
         self._client_order_ids = client_ids.of(fields)
         self._repeatable = repeatable
         self._in_doubt = False
@@ -54,7 +59,8 @@ class Request:
 
     @property
     def can_fill(self) -> bool:
-        return self.method in ("POST", "PUT") and self.path.startswith(("/api/v1/orders", "/api/v1/quotes"))
+        is_order = self.method in ("POST", "PUT") and self.path.startswith(("/api/v1/orders", "/api/v1/quotes"))
+        return is_order and not self.effect.reduces_risk
 
     @property
     def advice(self) -> str:
@@ -83,7 +89,7 @@ class Request:
         """Returns the error to raise after the last attempt."""
         error = last
         # These errors say nothing about an earlier attempt.
-        if self._in_doubt and (last.transient or last.status in (401, 408)):
+        if self._in_doubt and (last.transient or last.status in (401, 408) or is_superseded(last)):
             error = ExchangeError("IN_DOUBT", f"{self.advice} ({last.message})", 504, last.request_id)
             error.__cause__ = last
         error.request_id = error.request_id or self.headers["X-Request-Id"]
@@ -95,4 +101,4 @@ class Request:
         self._attempts += 1
         delay = max(minimum, back_off(self._attempts))
         has_time = self._attempts < MAX_ATTEMPTS and time.time() + delay <= deadline
-        return delay if has_time and self.is_wanted() else None
+        return delay if has_time and not self.is_obsolete and self.is_wanted() else None

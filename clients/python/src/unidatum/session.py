@@ -20,7 +20,7 @@ __all__ = ["MAX_ATTEMPTS", "MAX_IDLE_SECONDS", "MAX_RETRY_SECONDS", "ExchangeErr
 
 
 class Closeable(Protocol):
-    def close(self) -> None: ...
+    def close(self) -> object: ...
 
 
 class Session(BaseSession):

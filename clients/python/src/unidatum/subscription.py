@@ -43,6 +43,8 @@ class Subscription:
             raise TypeError(f"a stream has no option {min(unknown)}")
         self.feed, self.link, self._options = feed, link, options
         feed.is_wanted = lambda: not link.stopped.is_set()
+        self.warning: str | None = None
+        """From the latest heartbeat."""
         self._is_live = False
         self._down_since: float | None = None
         self._failures = 0
@@ -82,9 +84,16 @@ class Subscription:
                     await self.link.send(json.dumps(request))
         except (OSError, EOFError, WebSocketException) as cause:
             raise ExchangeError("UNREACHABLE", f"no stream from {self.feed.session.url}: {cause}") from cause
+        if message["type"] in ("welcome", "heartbeat"):
+            self._on_health(message.get("warning"))
         if message["type"] == "error":
             raise ExchangeError(message["code"], message["message"])
         return message
+
+    def _on_health(self, warning: str | None) -> None:
+        if warning and warning != self.warning:
+            LOGGER.warning("the gateway of the %s stream warns: %s", self.feed.channel, warning)
+        self.warning = warning
 
     def _on_established(self) -> None:
         was_down = self._down_since is not None
