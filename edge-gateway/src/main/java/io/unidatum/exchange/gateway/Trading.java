@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
+import io.unidatum.exchange.gateway.core.connection.ReopenGate;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
@@ -77,7 +78,12 @@ record Trading(
                 sender,
                 commands,
                 entry,
-                new LogicalConnections(commands, client::clusterSessionId, views.connections()),
+                new LogicalConnections(
+                        commands,
+                        client::clusterSessionId,
+                        views.connections(),
+                        new ReopenGate(
+                                sender::isConnected, () -> views.readModel().lateness() == null)),
                 new OrderService(
                         new OrderParser(views.instruments()), admission, entry, commands, views.connections()));
     }

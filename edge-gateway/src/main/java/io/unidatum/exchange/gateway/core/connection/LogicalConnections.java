@@ -40,6 +40,7 @@ public final class LogicalConnections {
     private final AccountCommands commands;
     private final LongSupplier clusterSessionId;
     private final ConnectionDirectory directory;
+    private final ReopenGate reopenGate;
     private final SecureRandom random = new SecureRandom();
     private final Map<Key, Holding> holdings = new HashMap<>();
 
@@ -60,10 +61,14 @@ public final class LogicalConnections {
     }
 
     public LogicalConnections(
-            final AccountCommands commands, final LongSupplier clusterSessionId, final ConnectionDirectory directory) {
+            final AccountCommands commands,
+            final LongSupplier clusterSessionId,
+            final ConnectionDirectory directory,
+            final ReopenGate reopenGate) {
         this.commands = commands;
         this.clusterSessionId = clusterSessionId;
         this.directory = directory;
+        this.reopenGate = reopenGate;
     }
 
     /** Generates a random positive id. */
@@ -127,8 +132,10 @@ public final class LogicalConnections {
     /** Sends unacknowledged state changes, and reopens connections after a change of cluster session. */
     public void onTimer(final Context loop) {
         final long session = clusterSessionId.getAsLong();
+        final boolean mayReopen = reopenGate.onTick();
         for (final Holding holding : List.copyOf(holdings.values())) {
-            if (holding.connection().needsReport(session)) {
+            final boolean isHeldBack = !mayReopen && holding.connection().wanted() == ConnectionState.OPEN;
+            if (!isHeldBack && holding.connection().needsReport(session)) {
                 report(holding.connection(), loop, error -> {});
             }
         }
