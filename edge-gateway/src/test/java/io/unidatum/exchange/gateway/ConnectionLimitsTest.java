@@ -95,6 +95,23 @@ class ConnectionLimitsTest {
     }
 
     @Test
+    void shouldServeACancelButNoQuoteOnAConnectionBeyondTheLimit() throws IOException {
+        final String headers = " HTTP/1.1\r\nHost: localhost\r\nX-Test-Account: 76003\r\n";
+        final String quote = "{\"bids\":[[1,1]],\"asks\":[]}";
+        for (int i = 0; i < LIMIT; i++) {
+            response(send(gateway.restPort(), "GET /api/v1/time" + headers + "\r\n"));
+        }
+
+        assertThat(response(send(gateway.restPort(), "DELETE /api/v1/orders?all=true" + headers + "\r\n")))
+                .contains(" 200 ");
+        assertThat(response(send(
+                        gateway.restPort(),
+                        "PUT /api/v1/quotes/DEC76-USD" + headers + "Content-Length: " + quote.length() + "\r\n\r\n"
+                                + quote)))
+                .contains(" 503 ", "TOO_MANY_SOCKETS");
+    }
+
+    @Test
     void shouldLimitTheWebSocketsOfAnAccountAcrossProtocols() {
         final String auth = "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"%d\"}";
         webSocket("/").send(auth.formatted(76001)).next("subscribed");
