@@ -49,7 +49,7 @@ public record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double
                     figure.name(),
                     figure.unit(),
                     text(spread(own, figure)),
-                    earlier.isEmpty() ? "-" : text(spread(earlier, figure)),
+                    hasEarlier(figure) ? text(spread(earlier, figure)) : "-",
                     ratio(figure).map(TurnResults::text).orElse("-"));
         }
         System.out.println();
@@ -59,11 +59,15 @@ public record TurnResults(List<Map<Figure, Double>> own, List<Map<Figure, Double
         for (final Figure figure : own.get(0).keySet()) {
             final String name = prefix + figure.name();
             spread(own, figure).print(name, figure.unit());
-            if (!earlier.isEmpty()) {
+            if (hasEarlier(figure)) {
                 spread(earlier, figure).print(name + "_from", figure.unit());
             }
             ratio(figure).ifPresent(ratios -> ratios.print(name + "_ratio", "x"));
         }
+    }
+
+    private boolean hasEarlier(final Figure figure) {
+        return earlier.stream().anyMatch(turn -> turn.containsKey(figure));
     }
 
     private static Spread spread(final List<Map<Figure, Double>> turns, final Figure figure) {

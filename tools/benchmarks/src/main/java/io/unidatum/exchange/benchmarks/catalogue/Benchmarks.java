@@ -159,7 +159,7 @@ public final class Benchmarks implements TaskCatalogue {
                         RATE         orders per second in the parts that end in _open; default: 500
                         CONNECTIONS  connections of rest64 and of the HTTP parts that end in _open; default: 64
                         SESSIONS     sessions of batch20; default: 4
-                        TRADES       trades per second for the subscribers; default: 10
+                        TRADES       trades per second for the subscribers, at most; default: 10
                         ECHO         no: run the exchange alone; default: yes
                         DURABLE      no: take no turns at FILE_SYNC_LEVEL=1; default: yes
                         FOLDER       folder for all data; default: a temporary one
@@ -175,10 +175,13 @@ public final class Benchmarks implements TaskCatalogue {
                         "feed",
                         "From an order to the subscribers of each channel, beside a bare cluster and server",
                         """
-                        PART         trades, book, level3, sbe, fills, several of them separated by commas, or all;
-                                     default: all
-                        SUBSCRIBERS  the larger audience; fills has at most 200, and the other is 1; default: 1000
-                        DURATION_S   timed seconds per channel, audience and load, at most 30; default: 15
+                        PART         all, or several of these, separated by commas: orders (one at a time), idle, and
+                                     cases. A case is named CHANNEL_SUBSCRIBERS_LOAD, such as book_1000_half, and some
+                                     of these words select all cases that have them. The channels are trades, book,
+                                     level3, complete, sbe and fills; the loads are light and half. Default: all
+                        SUBSCRIBERS  the larger audience; the other is 1; default: 1000
+                        SAMPLES      updates that each case times; default: 2000
+                        DURATION_S   seconds after which a case ends with fewer samples; default: 120
                         WARMUP_S     seconds of warm-up of each build; default: 40
                         TURNS        turns of each build; default: 1
                         FROM         a commit or a distribution's folder: that build and this one take turns

@@ -1,15 +1,18 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.OpenSenderEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.ChallengeDecoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.LogonEncoder;
+import io.unidatum.exchange.sbe.session.NumberedEncoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
 import java.io.IOException;
@@ -21,7 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A test account's session on the binary port. Unlike the client library, it has no threads of its own and keeps no
- * copies for retries, which would take CPU time from the exchange under test.
+ * copies for retries, which would take CPU time from the exchange under test. It numbers its commands if
+ * the exchange allows that.
  */
 final class BinaryConnection implements Poller.Reader {
     private static final int BUFFER_LENGTH = 64 * 1024;
@@ -30,14 +34,30 @@ final class BinaryConnection implements Poller.Reader {
 
     private static final long WRITE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The first version of the session schema that has numbered commands. */
+    private static final int NUMBERED_VERSION = 2;
+
+    /** More than the orders that a session has in flight. */
+    private static final int SENDER_WINDOW = 256;
+
+    private static final int MAX_OPEN_SENDER_LENGTH = 256;
+    private static final int NUMBERED_LENGTH =
+            SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + NumberedEncoder.BLOCK_LENGTH;
+
     private final ByteBuffer input = ByteBuffer.allocateDirect(BUFFER_LENGTH);
     private final UnsafeBuffer frames = new UnsafeBuffer(input);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
     private final RejectDecoder reject = new RejectDecoder();
+    private final ByteBuffer output = ByteBuffer.allocateDirect(BUFFER_LENGTH);
+    private final UnsafeBuffer outputFrame = new UnsafeBuffer(output);
+    private final NumberedEncoder numbered = new NumberedEncoder()
+            .wrapAndApplyHeader(outputFrame, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
     private final SocketChannel channel;
     private final long account;
     private final Listener listener;
+    private long epoch;
+    private long nextNumber = 1;
     private volatile boolean isLoggedOn;
 
     BinaryConnection(final Poller poller, final int port, final long account, final Listener listener)
@@ -51,7 +71,25 @@ final class BinaryConnection implements Poller.Reader {
         return isLoggedOn;
     }
 
-    void write(final ByteBuffer frame) {
+    /** Call once the session is logged on. */
+    boolean isNumbered() {
+        return epoch != 0;
+    }
+
+    /** Sends a frame with one command or a batch. Calls must not be concurrent. */
+    void send(final ByteBuffer frame, final int commands) {
+        if (!isNumbered()) {
+            write(frame);
+            return;
+        }
+        output.clear().position(NUMBERED_LENGTH).put(frame.position(SimpleOpenFraming.HEADER_LENGTH));
+        SimpleOpenFraming.put(outputFrame, 0, output.position());
+        numbered.epoch(epoch).number(nextNumber);
+        nextNumber += commands;
+        write(output.flip());
+    }
+
+    private void write(final ByteBuffer frame) {
         final long startNs = System.nanoTime();
         try {
             while (frame.hasRemaining()) {
@@ -89,10 +127,18 @@ final class BinaryConnection implements Poller.Reader {
         if (is(CommandOutcomeDecoder.SCHEMA_ID, CommandOutcomeDecoder.TEMPLATE_ID)) {
             outcome.wrapAndApplyHeader(frames, offset, header);
             final RejectReason reason = outcome.rejectReason();
+            if (!isLoggedOn) {
+                onSenderResponse(reason == RejectReason.NONE ? outcome.orderId() : 0);
+                return;
+            }
             listener.onResponse(
                     outcome.requestIdHigh(), reason == RejectReason.NONE, reason == RejectReason.OVERLOADED);
         } else if (is(RejectDecoder.SCHEMA_ID, RejectDecoder.TEMPLATE_ID)) {
             reject.wrapAndApplyHeader(frames, offset, header);
+            if (reject.templateId() == OpenSenderEncoder.TEMPLATE_ID) {
+                onSenderResponse(0);
+                return;
+            }
             if (reject.templateId() != NewOrderEncoder.TEMPLATE_ID) {
                 throw new IOException(reject.code() + ": " + reject.text());
             }
@@ -100,8 +146,28 @@ final class BinaryConnection implements Poller.Reader {
         } else if (is(ChallengeDecoder.SCHEMA_ID, ChallengeDecoder.TEMPLATE_ID)) {
             write(logon());
         } else if (is(LogonAcceptedDecoder.SCHEMA_ID, LogonAcceptedDecoder.TEMPLATE_ID)) {
-            isLoggedOn = true;
+            if (header.version() >= NUMBERED_VERSION) {
+                write(openSender());
+            } else {
+                isLoggedOn = true;
+            }
         }
+    }
+
+    /** The epoch is 0 if the exchange gives none, and the session then uses request ids. */
+    private void onSenderResponse(final long newEpoch) {
+        epoch = newEpoch;
+        isLoggedOn = true;
+    }
+
+    private static ByteBuffer openSender() {
+        final ByteBuffer frame = ByteBuffer.allocate(MAX_OPEN_SENDER_LENGTH);
+        final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+        final CommandEncoder command = new CommandEncoder(buffer, SimpleOpenFraming.HEADER_LENGTH);
+        command.newRequestId().validUntil(OrderBatch.validUntil()).openSender().window(SENDER_WINDOW);
+        frame.limit(command.offset() + command.length());
+        SimpleOpenFraming.put(buffer, 0, frame.limit());
+        return frame;
     }
 
     private boolean is(final int schemaId, final int templateId) {

@@ -6,20 +6,31 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The binary sessions of a seller and a buyer, with up to 12 batches in flight between them. */
+/** The binary sessions of a seller and a buyer, with a number of batches in flight between them. */
 final class BinaryPair implements BinaryConnection.Listener {
     /** As many as fit the default window of one session. */
-    private static final int BATCHES_IN_FLIGHT = 12;
+    static final int BATCHES_IN_FLIGHT = 12;
 
-    private final OrderBatch sells = new OrderBatch(Side.SELL);
-    private final OrderBatch buys = new OrderBatch(Side.BUY);
-    private final List<Slot> slots =
-            IntStream.range(0, BATCHES_IN_FLIGHT).mapToObj(Slot::new).toList();
+    private final OrderBatch sells;
+    private final OrderBatch buys;
+    private final int orders;
+    private final List<Slot> slots;
     private final BinaryConnection seller;
     private final BinaryConnection buyer;
     private final Sides sides;
 
-    BinaryPair(final Poller poller, final int port, final int sellerAccount, final Sides sides) throws IOException {
+    BinaryPair(
+            final Poller poller,
+            final int port,
+            final int sellerAccount,
+            final Sides sides,
+            final int batches,
+            final int orders)
+            throws IOException {
+        this.orders = orders;
+        sells = new OrderBatch(Side.SELL, orders);
+        buys = new OrderBatch(Side.BUY, orders);
+        slots = IntStream.range(0, batches).mapToObj(Slot::new).toList();
         this.sides = sides;
         seller = new BinaryConnection(poller, port, sellerAccount, this);
         buyer = new BinaryConnection(poller, port, sellerAccount + 1, this);
@@ -33,6 +44,10 @@ final class BinaryPair implements BinaryConnection.Listener {
         return seller.isLoggedOn() && buyer.isLoggedOn();
     }
 
+    boolean isNumbered() {
+        return seller.isNumbered() && buyer.isNumbered();
+    }
+
     @Override
     public void onResponse(final long requestIdHigh, final boolean isAccepted, final boolean isOverloaded) {
         slots.get(OrderBatch.tag(requestIdHigh)).onResponse(isAccepted, isOverloaded);
@@ -41,9 +56,9 @@ final class BinaryPair implements BinaryConnection.Listener {
     /** Synchronized because both the main thread and the poller send at the start of a closed loop. */
     private synchronized void sendBatch(final Side side, final int tag) {
         if (side == Side.BUY) {
-            buyer.write(buys.next(tag));
+            buyer.send(buys.next(tag), orders);
         } else {
-            seller.write(sells.next(tag));
+            seller.send(sells.next(tag), orders);
         }
     }
 
@@ -52,13 +67,13 @@ final class BinaryPair implements BinaryConnection.Listener {
         private volatile Side side;
 
         private Slot(final int tag) {
-            super(OrderBatch.ORDERS);
+            super(orders);
             this.tag = tag;
         }
 
         @Override
         protected boolean send() {
-            side = sides.next(OrderBatch.ORDERS);
+            side = sides.next(orders);
             sendBatch(side, tag);
             return true;
         }

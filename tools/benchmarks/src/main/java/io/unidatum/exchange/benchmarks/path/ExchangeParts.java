@@ -120,20 +120,17 @@ final class ExchangeParts {
     }
 
     private Sample trades(final Part part, final int subscribers) throws IOException, InterruptedException {
-        final long ordersPerSecond = 2 * settings.number("TRADES", 10, 1);
-        try (Deliveries deliveries = new Deliveries(exchange.ports().webSocket(0), subscribers);
-                HttpLoad load = new HttpLoad(
-                        exchange.ports().rest(0),
-                        1,
-                        line -> deliveries.timing(RestOrders.of(line)),
-                        deliveries::onResponse)) {
-            load.open(TimeUnit.SECONDS.toNanos(1) / ordersPerSecond, durationNs);
-            final Sample delivered = deliveries.await(durationNs);
-            means.add(part.figure() + "_response_p50_us", deliveries.responses().micros(50), "us");
+        final long pauseNs = TimeUnit.SECONDS.toNanos(1) / settings.number("TRADES", 10, 1);
+        try (FeedProbe probe = new FeedProbe(exchange.ports().rest(0));
+                FeedAudience audience =
+                        new FeedAudience(exchange.ports().webSocket(0), FeedChannel.TRADES, subscribers)) {
+            final long startNs = System.nanoTime();
+            final FeedSamples samples = audience.measure(probe, pauseNs, Long.MAX_VALUE, durationNs);
+            means.add(part.figure() + "_response_p50_us", samples.responses().micros(50), "us");
             means.add(
-                    part.figure() + "_after_order_p50_us",
-                    deliveries.afterOrder().micros(50),
-                    "us");
+                    part.figure() + "_after_order_p50_us", samples.fromSending().micros(50), "us");
+            final Sample delivered = samples.fromTimestamp();
+            delivered.duration(System.nanoTime() - startNs);
             return delivered;
         }
     }

@@ -1,33 +1,32 @@
 package io.unidatum.exchange.benchmarks.path;
 
-import io.unidatum.exchange.benchmarks.Sample;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Subscribers of one channel, which time each update from its order's timestamp to the last of them. Only one update is
- * under way at a time, so none is conflated. Both times come from the local clock.
+ * Subscribers of one channel, which time each update's arrival at the last of them. Only one update is under way at a
+ * time, so none is conflated. The exchange runs on this machine, so its timestamps come from the same clock.
  */
 final class FeedAudience implements AutoCloseable {
     private static final long TIMEOUT_S = 30;
 
-    /** A random pause keeps the orders out of step with the exchange's timers. */
-    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
-
     private final Poller poller = new Poller();
-    private final BlockingQueue<Long> latencies = new ArrayBlockingQueue<>(1);
+    private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(1);
     private final SplittableRandom random = new SplittableRandom(1);
+    private final AtomicInteger snapshots = new AtomicInteger();
     private final FeedChannel channel;
     private final int subscribers;
     private final CountDownLatch subscribed;
     private int received;
+
+    private record Arrival(Instant timestamp, Instant time) {}
 
     /** Connects the subscribers and waits until all subscriptions are confirmed. */
     FeedAudience(final int port, final FeedChannel channel, final int subscribers)
@@ -35,8 +34,9 @@ final class FeedAudience implements AutoCloseable {
         this.channel = channel;
         this.subscribers = subscribers;
         subscribed = new CountDownLatch(subscribers);
+        final String subscription = channel.subscription(FeedProbe.SYMBOL, FeedProbe.TAKER);
         for (int i = 0; i < subscribers; i++) {
-            new Subscriber(poller, port, channel.subscription(), this::onMessage);
+            new Subscriber(poller, port, subscription, this::onMessage);
         }
         poller.start();
         if (!subscribed.await(TIMEOUT_S, TimeUnit.SECONDS)) {
@@ -44,26 +44,42 @@ final class FeedAudience implements AutoCloseable {
         }
     }
 
-    /** Sends orders for the given time, and returns the latencies of their updates. */
-    Sample measure(final FeedProbe probe, final long durationNs) throws InterruptedException {
-        final Sample sample = new Sample();
+    /**
+     * Sends orders until there are enough samples or the time is over.
+     *
+     * @param meanPauseNs before each order. The pauses are random, so the orders are out of step with any timer.
+     */
+    FeedSamples measure(final FeedProbe probe, final long meanPauseNs, final long maxSamples, final long maxNs)
+            throws InterruptedException {
+        final FeedSamples samples = new FeedSamples();
         final long startNs = System.nanoTime();
         do {
-            LockSupport.parkNanos(random.nextLong(MAX_PAUSE_NS));
-            probe.sell();
-            final Long latencyNs = latencies.poll(TIMEOUT_S, TimeUnit.SECONDS);
-            if (latencyNs == null) {
-                throw timeout("an update");
+            LockSupport.parkNanos(random.nextLong(2 * meanPauseNs + 1));
+            final int snapshotsBefore = snapshots.get();
+            final Instant sent = Instant.now();
+            final long responseNs = probe.sell();
+            final Arrival arrival = awaitUpdate(snapshotsBefore);
+            if (arrival != null) {
+                samples.add(sent, arrival.timestamp(), arrival.time(), responseNs);
             }
-            sample.answered(true);
-            sample.latency(latencyNs);
-        } while (System.nanoTime() - startNs < durationNs);
-        return sample;
+        } while (samples.count() < maxSamples && System.nanoTime() - startNs < maxNs);
+        return samples;
     }
 
     @Override
     public void close() throws IOException {
         poller.close();
+    }
+
+    /** Returns null if a new snapshot has taken the update's place, which can happen just after subscribing. */
+    private Arrival awaitUpdate(final int snapshotsBefore) throws InterruptedException {
+        for (int second = 0; second < TIMEOUT_S; second++) {
+            final Arrival arrival = arrivals.poll(1, TimeUnit.SECONDS);
+            if (arrival != null || snapshots.get() != snapshotsBefore) {
+                return arrival;
+            }
+        }
+        throw timeout("an update");
     }
 
     private IllegalStateException timeout(final String what) {
@@ -76,10 +92,14 @@ final class FeedAudience implements AutoCloseable {
             if (message.startsWith("{\"type\":\"subscribed\"")) {
                 subscribed.countDown();
             }
-        } else if (channel.isUpdate(message) && ++received == subscribers) {
+        } else if (!channel.isUpdate(message)) {
+            if (message.contains("\"snapshot\":true")) {
+                snapshots.incrementAndGet();
+            }
+        } else if (++received == subscribers) {
             final Instant now = Instant.now();
             received = 0;
-            latencies.add(channel.timeOf(message).until(now, ChronoUnit.NANOS));
+            arrivals.add(new Arrival(channel.timeOf(message), now));
         }
     }
 }

@@ -12,6 +12,7 @@ enum FeedChannel {
     TRADES("trades", ""),
     BOOK("orderbook", ""),
     LEVEL3("level3", ""),
+    COMPLETE("level3_complete", ""),
     SBE("trades", ",\"encoding\":\"sbe\"") {
         @Override
         boolean isUpdate(final String message) {
@@ -28,23 +29,17 @@ enum FeedChannel {
     },
     FILLS("account", "") {
         @Override
-        String subscription() {
-            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + FeedProbe.TAKER + "\"}";
+        String subscription(final String symbol, final long account) {
+            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + account + "\"}";
         }
 
         @Override
         boolean isUpdate(final String message) {
             return message.contains("\"event\":\"fill\"");
         }
-
-        @Override
-        int subscribers(final int wanted) {
-            return Math.min(wanted, MAX_CONNECTIONS_PER_ACCOUNT);
-        }
     };
 
     private static final int FRAME_HEADER_LENGTH = 6;
-    private static final int MAX_CONNECTIONS_PER_ACCOUNT = 200;
     private static final String TIME = "\"time\":\"";
 
     private final String channel;
@@ -59,14 +54,14 @@ enum FeedChannel {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String subscription() {
-        return "{\"type\":\"subscribe\",\"channel\":\"" + channel + "\",\"symbol\":\"" + FeedProbe.SYMBOL + "\""
-                + options + "}";
+    /** Returns the request for a market's updates or, if the channel is private, for an account's. */
+    String subscription(final String symbol, final long account) {
+        return "{\"type\":\"subscribe\",\"channel\":\"" + channel + "\",\"symbol\":\"" + symbol + "\"" + options + "}";
     }
 
-    /** Returns how many of the wanted subscribers a gateway admits. */
-    int subscribers(final int wanted) {
-        return wanted;
+    /** Whether every build that the benchmark can compare with has this channel. */
+    boolean isInEarlierBuilds() {
+        return this != COMPLETE;
     }
 
     /** Whether a message that follows the subscription's confirmation is an update, rather than a heartbeat. */

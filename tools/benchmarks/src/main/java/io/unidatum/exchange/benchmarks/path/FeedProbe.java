@@ -20,17 +20,20 @@ final class FeedProbe implements AutoCloseable {
     private final ByteBuffer sale = RestOrders.request(TAKER, SYMBOL, "sell", "0.0001", PRICE);
     private final HttpLine line;
     private ByteBuffer request;
+    private volatile long respondedNs;
 
     /** Connects and places the bid, which lasts for a million sales. */
     FeedProbe(final int port) throws IOException, InterruptedException {
-        line = new HttpLine(poller, port, () -> request.rewind(), response -> {});
+        line = new HttpLine(poller, port, () -> request.rewind(), response -> respondedNs = System.nanoTime());
         poller.start();
         send(RestOrders.request(MAKER, SYMBOL, "buy", "100", PRICE));
     }
 
-    /** Sends an order and waits for its response. */
-    void sell() throws InterruptedException {
+    /** Sends an order, and returns the time until its response in ns. */
+    long sell() throws InterruptedException {
+        final long startNs = System.nanoTime();
         send(sale);
+        return respondedNs - startNs;
     }
 
     @Override

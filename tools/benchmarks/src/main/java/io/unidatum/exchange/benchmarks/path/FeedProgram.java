@@ -2,12 +2,14 @@ package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.TurnResults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Entry point of the {@code feed} benchmark. The bare parts, an earlier build if any, and this build take turns. */
 public final class FeedProgram {
@@ -25,13 +27,14 @@ public final class FeedProgram {
             for (int turn = 1; turn <= turns; turn++) {
                 final String heading = "Turn " + turn + " of " + turns + ": ";
                 System.out.println(heading + "the bare parts");
-                limits.own().add(new FeedTurn(settings).measureLimits());
+                final Map<Figure, Double> bare = new FeedTurn(settings).measureLimits();
+                limits.own().add(bare);
                 if (earlier != null) {
                     System.out.println(heading + settings.word("FROM", ""));
-                    builds.earlier().add(new FeedTurn(settings).measure(earlier));
+                    builds.earlier().add(new FeedTurn(settings).measure(earlier, null));
                 }
                 System.out.println(heading + "this build");
-                builds.own().add(new FeedTurn(settings).measure(Distribution.own()));
+                builds.own().add(new FeedTurn(settings).measure(Distribution.own(), bare));
             }
         }
         for (final TurnResults results : List.of(limits, builds)) {

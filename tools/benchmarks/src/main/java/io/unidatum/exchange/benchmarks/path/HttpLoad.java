@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -17,18 +16,8 @@ final class HttpLoad implements AutoCloseable {
 
     HttpLoad(final int port, final int connections, final IntFunction<Supplier<ByteBuffer>> requests)
             throws IOException {
-        this(port, connections, requests, response -> {});
-    }
-
-    /** Creates a load that passes each response to a consumer on the poller's thread. */
-    HttpLoad(
-            final int port,
-            final int connections,
-            final IntFunction<Supplier<ByteBuffer>> requests,
-            final Consumer<ByteBuffer> responses)
-            throws IOException {
         for (int i = 0; i < connections; i++) {
-            lines.add(new HttpLine(poller, port, requests.apply(i), responses));
+            lines.add(new HttpLine(poller, port, requests.apply(i), response -> {}));
         }
         poller.start();
     }

@@ -86,7 +86,7 @@ final class Lags {
     }
 
     /** Asks every node, because a follower may be behind. */
-    private long written() {
+    long written() {
         long written = 0;
         for (int member = 0; member < RunningExchange.NODES.size(); member++) {
             final JsonNode health = exchange.nodeHealth(member);

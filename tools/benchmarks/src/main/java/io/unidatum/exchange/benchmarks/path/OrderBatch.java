@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A binary frame with a batch of equal orders. It is encoded once and stamped for each send. Not thread safe. */
+/** A binary frame with equal orders. It is encoded once and stamped for each send. Not thread safe. */
 final class OrderBatch {
     static final int ORDERS = 20;
     private static final int MAX_COMMAND_LENGTH = 256;
@@ -22,14 +22,20 @@ final class OrderBatch {
 
     private final ByteBuffer frame = ByteBuffer.allocateDirect((ORDERS + 1) * MAX_COMMAND_LENGTH);
     private final UnsafeBuffer buffer = new UnsafeBuffer(frame);
-    private final int[] headers = new int[ORDERS];
+    private final int[] headers;
     private final SplittableRandom random = new SplittableRandom();
 
-    OrderBatch(final Side side) {
+    /** Encodes up to {@link #ORDERS} orders. A single one is sent without a batch around it. */
+    OrderBatch(final Side side, final int orders) {
+        headers = new int[orders];
         final CommandEncoder commands = new CommandEncoder(buffer, SimpleOpenFraming.HEADER_LENGTH);
-        commands.newRequestId().validUntil(Long.MAX_VALUE).batch().count(ORDERS);
-        int length = commands.offset() + commands.length();
-        for (int i = 0; i < ORDERS; i++) {
+        commands.newRequestId().validUntil(Long.MAX_VALUE);
+        int length = commands.offset();
+        if (orders > 1) {
+            commands.batch().count(orders);
+            length += commands.length();
+        }
+        for (int i = 0; i < orders; i++) {
             headers[i] = length + MessageHeaderEncoder.ENCODED_LENGTH;
             commands.wrap(buffer, length)
                     .newOrder()
@@ -47,7 +53,7 @@ final class OrderBatch {
 
     /** Returns the frame with new request ids that carry a tag from 0 to 255. It is valid until the next call. */
     ByteBuffer next(final int tag) {
-        final long validUntil = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + VALID_MS);
+        final long validUntil = validUntil();
         for (final int header : headers) {
             final long tagged = random.nextLong() << Byte.SIZE | tag;
             buffer.putLong(header + CommandHeaderEncoder.requestIdHighEncodingOffset(), tagged);
@@ -55,6 +61,11 @@ final class OrderBatch {
             buffer.putLong(header + CommandHeaderEncoder.validUntilEncodingOffset(), validUntil);
         }
         return frame.rewind();
+    }
+
+    /** Returns the deadline of a command that is sent now. */
+    static long validUntil() {
+        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + VALID_MS);
     }
 
     static int tag(final long requestIdHigh) {

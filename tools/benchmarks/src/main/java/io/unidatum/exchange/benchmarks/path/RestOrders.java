@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 final class RestOrders {
     static final int FIRST_ACCOUNT = 1_001;
     static final int ACCOUNTS = 100;
+    static final String SYMBOL = "DEC/USD";
 
     private RestOrders() {}
 
@@ -38,7 +39,7 @@ final class RestOrders {
     }
 
     static ByteBuffer request(final int account, final String side, final String quantity) {
-        return request(account, "DEC/USD", side, quantity, "100");
+        return request(account, SYMBOL, side, quantity, "100");
     }
 
     static ByteBuffer request(

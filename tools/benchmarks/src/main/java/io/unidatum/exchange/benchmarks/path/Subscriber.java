@@ -11,9 +11,10 @@ final class Subscriber implements Poller.Reader {
     private static final int MAX_MESSAGE_LENGTH = 32 * 1024;
     private static final String HANDSHAKE = "GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
             + "Connection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
-    private static final String TRADES = "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/USD\"}";
     private static final byte WHOLE_TEXT = (byte) 0x81;
     private static final byte WHOLE_BINARY = (byte) 0x82;
+    private static final byte PING = (byte) 0x89;
+    private static final byte PONG = (byte) 0x8A;
     private static final int MASKED = 0x80;
     private static final int MASK_LENGTH = 4;
     private static final int LENGTH_OF_TWO_BYTES = 126;
@@ -24,11 +25,6 @@ final class Subscriber implements Poller.Reader {
     private final Consumer<String> messages;
     private final ByteBuffer input = ByteBuffer.allocate(MAX_MESSAGE_LENGTH);
     private boolean isOpen;
-
-    /** Subscribes to the trades of DEC/USD. */
-    Subscriber(final Poller poller, final int port, final Consumer<String> messages) throws IOException {
-        this(poller, port, TRADES, messages);
-    }
 
     /** The subscription must have at most 125 characters. */
     Subscriber(final Poller poller, final int port, final String subscription, final Consumer<String> messages)
@@ -68,16 +64,20 @@ final class Subscriber implements Poller.Reader {
         }
         input.position(end + 4);
         isOpen = true;
+        write(WHOLE_TEXT, ByteBuffer.wrap(subscription.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private void write(final byte kind, final ByteBuffer payload) throws IOException {
         // A zero mask leaves the payload unchanged.
-        channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + subscription.length())
-                .put(WHOLE_TEXT)
-                .put((byte) (MASKED | subscription.length()))
+        channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + payload.remaining())
+                .put(kind)
+                .put((byte) (MASKED | payload.remaining()))
                 .putInt(0)
-                .put(subscription.getBytes(StandardCharsets.US_ASCII))
+                .put(payload)
                 .flip());
     }
 
-    private boolean takeMessage() {
+    private boolean takeMessage() throws IOException {
         final int start = input.position();
         if (input.remaining() < 2) {
             return false;
@@ -94,6 +94,8 @@ final class Subscriber implements Poller.Reader {
         }
         if (kind == WHOLE_TEXT || kind == WHOLE_BINARY) {
             messages.accept(new String(input.array(), input.position(), (int) length, StandardCharsets.ISO_8859_1));
+        } else if (kind == PING) {
+            write(PONG, input.slice(input.position(), (int) length));
         }
         input.position(input.position() + (int) length);
         return true;

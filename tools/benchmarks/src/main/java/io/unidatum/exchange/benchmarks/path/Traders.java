@@ -18,6 +18,7 @@ public final class Traders implements AutoCloseable {
     private final Sides sides = new Sides();
     private final List<Load.Line> lines = new ArrayList<>();
     private final int ordersPerRequest;
+    private boolean areNumbered;
 
     private Traders(final int ordersPerRequest) throws IOException {
         this.ordersPerRequest = ordersPerRequest;
@@ -34,12 +35,22 @@ public final class Traders implements AutoCloseable {
         return traders;
     }
 
-    /** Logs on pairs of binary sessions. */
+    /** Logs on pairs of binary sessions, which keep their windows full of batches. */
     static Traders overBinary(final int port, final int pairs) throws IOException {
-        final Traders traders = new Traders(OrderBatch.ORDERS);
+        return overBinary(port, pairs, BinaryPair.BATCHES_IN_FLIGHT, OrderBatch.ORDERS);
+    }
+
+    /** Logs on a pair of binary sessions, which have one order in flight between them. */
+    static Traders overBinarySingly(final int port) throws IOException {
+        return overBinary(port, 1, 1, 1);
+    }
+
+    private static Traders overBinary(final int port, final int pairs, final int batches, final int orders)
+            throws IOException {
+        final Traders traders = new Traders(orders);
         final List<BinaryPair> sessions = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
-            sessions.add(new BinaryPair(traders.poller, port, seller(i), traders.sides));
+            sessions.add(new BinaryPair(traders.poller, port, seller(i), traders.sides, batches, orders));
             traders.lines.addAll(sessions.get(i).lines());
         }
         traders.poller.start();
@@ -47,7 +58,13 @@ public final class Traders implements AutoCloseable {
             traders.poller.check();
             return sessions.stream().allMatch(BinaryPair::isLoggedOn);
         });
+        traders.areNumbered = sessions.stream().allMatch(BinaryPair::isNumbered);
         return traders;
+    }
+
+    /** Whether all orders are sent as numbered commands, which an earlier build may not take. */
+    boolean areNumbered() {
+        return areNumbered;
     }
 
     /** Returns the interval between requests that results in the given order rate. */

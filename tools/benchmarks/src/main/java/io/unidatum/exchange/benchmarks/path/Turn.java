@@ -7,7 +7,6 @@ import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Memory;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
 import io.unidatum.exchange.benchmarks.Sample;
-import io.unidatum.exchange.benchmarks.Schedule;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
@@ -52,7 +51,7 @@ final class Turn {
             final long elections = exchange.elections();
             rest();
             loneOrders();
-            idle();
+            IdleCost.measure(pids, durationNs / 3).addTo(figures);
             binary();
             put("elections", exchange.elections() - elections, "elections");
         }
@@ -97,23 +96,16 @@ final class Turn {
     private void loneOrders() throws IOException, InterruptedException {
         try (Traders trader = exchange.overRest(1)) {
             latency("lone", trader.closed(durationNs / 2));
-            try (Deliveries deliveries =
-                    new Deliveries(exchange.running().ports().webSocket(0), 1)) {
-                trader.open(Schedule.even(trader.intervalNs(2.0 * tradesPerSecond), durationNs / 2));
-                latency("trade", deliveries.await(0));
-            }
         }
-    }
-
-    private void idle() throws IOException, InterruptedException {
-        final ProcessorTimes times = ProcessorTimes.read(pids);
-        final KernelCounters before = KernelCounters.read();
-        final long startNs = System.nanoTime();
-        TimeUnit.NANOSECONDS.sleep(durationNs / 3);
-        final double switches = KernelCounters.read().since(before).switches() * 1e9 / (System.nanoTime() - startNs);
-        System.out.printf(Locale.ROOT, "  %-7s %,.0f context switches a second%n", "idle", switches);
-        put("idle_switches_per_second", switches, "1/s");
-        put("idle_processors", ProcessorTimes.read(pids).printShares(times), "processors");
+        final long pauseNs = TimeUnit.SECONDS.toNanos(1) / tradesPerSecond;
+        try (FeedProbe probe = new FeedProbe(exchange.running().ports().rest(0));
+                FeedAudience audience =
+                        new FeedAudience(exchange.running().ports().webSocket(0), FeedChannel.TRADES, 1)) {
+            latency(
+                    "trade",
+                    audience.measure(probe, pauseNs, Long.MAX_VALUE, durationNs / 2)
+                            .fromTimestamp());
+        }
     }
 
     /** The costs include catching up, so that they cover all the work that the orders cause. */
