@@ -6,15 +6,19 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.history.HistoryFile;
 import io.unidatum.exchange.drills.history.Operation;
+import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.judge.CustodyJudge;
 import io.unidatum.exchange.drills.judge.FeedWitness;
 import io.unidatum.exchange.drills.judge.GuardedOrders;
 import io.unidatum.exchange.drills.judge.HistoryJudge;
 import io.unidatum.exchange.drills.judge.LiveJudge;
+import io.unidatum.exchange.drills.judge.MakerJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.Acknowledgements;
 import io.unidatum.exchange.drills.load.FullLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
+import io.unidatum.exchange.drills.load.MakerRecord;
+import io.unidatum.exchange.drills.load.Makers;
 import io.unidatum.exchange.drills.load.RacingLoad;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +56,7 @@ public final class DrillSession implements AutoCloseable {
     private final RunningExchange exchange;
     private final Console console;
     private final RacingLoad load;
+    private final Makers makers;
     private final FullLoad fullLoad;
     private final FeedWitness feed;
     private final LiveJudge live;
@@ -75,6 +80,7 @@ public final class DrillSession implements AutoCloseable {
         feed = new FeedWitness(exchange, TIMEOUT);
         live = new LiveJudge(exchange, TIMEOUT);
         guarded = new GuardedOrders(exchange);
+        makers = new Makers(exchange, settings);
         load.start();
         console.line(load.description());
         fullLoad = new FullLoad(load);
@@ -206,18 +212,21 @@ public final class DrillSession implements AutoCloseable {
      */
     public Verdict judge() {
         load.stop();
+        makers.stop();
         requestsPerSecond =
                 Math.round((load.counts().requests() - requestsBeforeStart) * 1e9 / (System.nanoTime() - startNs));
         step("every request has an answer", () -> load.awaitResponses(TIMEOUT));
         console.line("the load has stopped after " + requestsPerSecond + " requests/s: " + load.counts());
         step("the exchange is healthy after the load", () -> awaitHealthy("the load"));
+        final List<MakerRecord> records = makers.finish(TIMEOUT);
         step("orders of logical connections can be judged", () -> guarded.judge(verdict));
         step("the history can be judged", () -> {
             final List<Operation> operations = HistoryFile.read(history());
             final List<Integer> gateways = IntStream.range(0, exchange.copies("GATEWAYS"))
                     .mapToObj(exchange.ports()::rest)
                     .toList();
-            new HistoryJudge(exchange, TIMEOUT).judge(operations, gateways, verdict);
+            final Journal journal = new HistoryJudge(exchange, TIMEOUT).judge(operations, gateways, verdict);
+            records.forEach(maker -> MakerJudge.judge(maker, journal, verdict));
         });
         // Check custody only after the ledger has caught up; before that, settlement could falsely appear idle.
         if (judgesCustody) {
@@ -247,6 +256,7 @@ public final class DrillSession implements AutoCloseable {
     public void close() {
         feed.close();
         guarded.close();
+        makers.close();
         load.close();
     }
 

@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.AdapterPause;
 import io.unidatum.exchange.drills.fault.FlappingLink;
 import io.unidatum.exchange.drills.fault.FullDisk;
+import io.unidatum.exchange.drills.fault.GatewayCutOff;
 import io.unidatum.exchange.drills.fault.GatewayPause;
 import io.unidatum.exchange.drills.fault.NoMajority;
 import io.unidatum.exchange.drills.fault.Partition;
@@ -270,6 +271,14 @@ public final class FaultDrills implements TaskCatalogue {
                                 "SIGSTOP of one of two gateways for longer than all timeouts",
                                 targets -> new GatewayPause(
                                         targets.exchange(), targets.random().nextInt(2)))
+                        .settings(TWO_OF_EACH)
+                        .rounds(3)
+                        .lasts(LONG_PAUSE),
+                new FaultDrill(
+                                "gateway-cut-off",
+                                "one of two gateways hears nothing from the nodes, and its clients still reach it",
+                                targets -> new GatewayCutOff(targets.exchange(), targets.network()))
+                        .needs(Equipment.Part.NETWORK)
                         .settings(TWO_OF_EACH)
                         .rounds(3)
                         .lasts(LONG_PAUSE),

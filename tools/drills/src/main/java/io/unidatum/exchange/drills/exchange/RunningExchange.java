@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.exchange;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.client.binary.GatewayAddress;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -157,9 +157,17 @@ public final class RunningExchange implements AutoCloseable {
         silentGateway = port;
     }
 
-    /** Returns the unresponsive port that binary clients try first, if any. */
-    public OptionalInt silentGateway() {
-        return silentGateway == 0 ? OptionalInt.empty() : OptionalInt.of(silentGateway);
+    /** Returns the addresses for a binary client: the unresponsive port, if any, then all gateways from one on. */
+    public List<GatewayAddress> binaryGateways(final int firstCopy) {
+        final List<GatewayAddress> gateways = new ArrayList<>();
+        if (silentGateway != 0) {
+            gateways.add(new GatewayAddress(host(), silentGateway));
+        }
+        final int copies = copies("GATEWAYS");
+        for (int i = 0; i < copies; i++) {
+            gateways.add(new GatewayAddress(host(), ports.binary((firstCopy + i) % copies)));
+        }
+        return gateways;
     }
 
     /** The development DeCoin node. */

@@ -10,11 +10,16 @@ import java.util.stream.IntStream;
 
 /**
  * A virtual network that gives each node its own namespace and address, linked by a veth pair to a bridge in a further
- * namespace. All other processes stay in the host's namespace, which is also linked to the bridge. Requires Linux,
+ * namespace. All other processes stay in the host's namespace, which is also linked to the bridge. The second gateway
+ * has an address of its own there, so that it can be cut off. Requires Linux,
  * {@code ip} and root privileges. Not thread safe.
  */
 public final class NodeNetwork implements AutoCloseable {
+    /** The copy of the gateway that can be cut off. */
+    static final int GATEWAY_COPY = 1;
+
     private static final int OWN_NUMBER = 254;
+    private static final int GATEWAY_NUMBER = 253;
     /** An unused MAC address; frames sent to it are dropped. */
     private static final String UNUSED_MAC = "02:00:00:00:00:99";
 
@@ -55,6 +60,8 @@ public final class NodeNetwork implements AutoCloseable {
     public Map<String, String> settings() {
         final Map<String, String> settings = new HashMap<>();
         settings.put("BIND_HOST", address(OWN_NUMBER));
+        // Without TLS, the binary port would stay closed on this private address, which is not a loopback address.
+        settings.put("BINARY_TLS_BY_PROXY", "true");
         settings.put(
                 "CLUSTER_HOSTS",
                 IntStream.range(0, RunningExchange.NODES.size())
@@ -72,18 +79,28 @@ public final class NodeNetwork implements AutoCloseable {
                             "ip netns exec " + namespace(member),
                             Map.of("BIND_HOST", addressOf(member), "OWN_HOST", addressOf(member)));
         }
+        exchange.processes().addSettings("gateway-" + GATEWAY_COPY, Map.of("OWN_HOST", address(GATEWAY_NUMBER)));
     }
 
     /** Drops all packets from one node to another, in that direction only. */
     void cut(final int from, final int to) {
-        within(
-                namespace(from),
-                "ip neigh replace " + addressOf(to) + " lladdr " + UNUSED_MAC + " nud permanent dev eth");
+        drop(from, addressOf(to));
     }
 
     /** Reverses {@link #cut}. */
     void join(final int from, final int to) {
-        within(namespace(from), "ip neigh del " + addressOf(to) + " dev eth");
+        deliver(from, addressOf(to));
+    }
+
+    /** Drops all packets from the nodes to the second gateway, or delivers them again. */
+    void cutGateway(final boolean isCut) {
+        for (int member = 0; member < RunningExchange.NODES.size(); member++) {
+            if (isCut) {
+                drop(member, address(GATEWAY_NUMBER));
+            } else {
+                deliver(member, address(GATEWAY_NUMBER));
+            }
+        }
     }
 
     /** Sets a node's link up or down. */
@@ -132,7 +149,16 @@ public final class NodeNetwork implements AutoCloseable {
         Commands.run("ip link add " + name + "own type veth peer name own netns " + bridge);
         within(bridge, "ip link set own master switch up");
         Commands.run("ip addr add " + address(OWN_NUMBER) + "/24 dev " + name + "own");
+        Commands.run("ip addr add " + address(GATEWAY_NUMBER) + "/24 dev " + name + "own");
         Commands.run("ip link set " + name + "own up");
+    }
+
+    private void drop(final int from, final String address) {
+        within(namespace(from), "ip neigh replace " + address + " lladdr " + UNUSED_MAC + " nud permanent dev eth");
+    }
+
+    private void deliver(final int from, final String address) {
+        within(namespace(from), "ip neigh del " + address + " dev eth");
     }
 
     private static void within(final String namespace, final String words) {

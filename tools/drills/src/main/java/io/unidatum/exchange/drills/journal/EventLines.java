@@ -101,6 +101,11 @@ final class EventLines {
                         number(line, "price"),
                         number(line, "available"),
                         number(line, "held"));
+            case "ConnectionChanged" ->
+                "CLOSED".equals(text(line, "state"))
+                        ? new JournalEvent.ConnectionClosed(
+                                sequence, requestId, number(line, "account"), number(line, "connectionId"))
+                        : new JournalEvent.Other(sequence, requestId, name);
             case "StateHashRecorded" -> new JournalEvent.StateHash(sequence, requestId, text(line, "stateHash"));
             default -> new JournalEvent.Other(sequence, requestId, name);
         };

@@ -109,6 +109,9 @@ public sealed interface JournalEvent {
     record Triggered(long sequence, long orderId, long account, long price, long available, long held)
             implements JournalEvent {}
 
+    /** A logical connection ended. The cancels of its orders follow in the same command. */
+    record ConnectionClosed(long sequence, String requestId, long account, long connectionId) implements JournalEvent {}
+
     /** The hash of the whole state as it was before this event. */
     record StateHash(long sequence, String requestId, String hash) implements JournalEvent {}
 

@@ -34,8 +34,8 @@ public final class HistoryJudge {
         this.timeout = timeout;
     }
 
-    /** Runs all checks except DEC custody, which {@link CustodyJudge} covers. */
-    public void judge(final List<Operation> operations, final List<Integer> gatewayPorts, final Verdict verdict)
+    /** Runs all checks except DEC custody, which {@link CustodyJudge} covers. Returns the journal. */
+    public Journal judge(final List<Operation> operations, final List<Integer> gatewayPorts, final Verdict verdict)
             throws IOException, SQLException {
         final Journal journal = new JournalJudge(exchange, timeout).judge(verdict);
         final Witness witness = judge(operations, journal, verdict);
@@ -45,6 +45,7 @@ public final class HistoryJudge {
         new LedgerJudge(exchange, timeout).judge(journal, witness.replay(), verdict);
         new GatewayJudge(exchange, timeout).judge(gatewayPorts, accounts, sequence, witness.replay(), verdict);
         new RedisJudge(exchange, timeout).judge(sequence, witness.replay(), verdict);
+        return journal;
     }
 
     /**

@@ -4,7 +4,6 @@ import io.unidatum.exchange.client.binary.BinaryClient;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
-import io.unidatum.exchange.client.binary.GatewayAddress;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Response;
@@ -12,7 +11,6 @@ import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,17 +39,12 @@ final class BinaryLine implements Line {
     private final Map<Long, BinaryClient> clients = new HashMap<>();
 
     BinaryLine(final RunningExchange exchange, final LoadSettings settings) {
-        final List<GatewayAddress> gateways = new ArrayList<>();
-        exchange.silentGateway().ifPresent(port -> gateways.add(new GatewayAddress(exchange.host(), port)));
-        for (int copy = 0; copy < exchange.copies("GATEWAYS"); copy++) {
-            gateways.add(new GatewayAddress(exchange.host(), exchange.ports().binary(copy)));
-        }
         for (int i = 0; i < settings.accounts(); i++) {
             final long account = settings.firstAccount() + i;
             clients.put(
                     account,
                     BinaryClient.launch(new BinaryClientContext()
-                            .gateways(gateways)
+                            .gateways(exchange.binaryGateways(0))
                             .testAccount(account)
                             .name("binary-" + account)));
         }
