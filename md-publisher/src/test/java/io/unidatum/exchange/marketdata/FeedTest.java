@@ -11,11 +11,14 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.client.market.RestingOrder;
 import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.event.EncodingVersionChangedEncoder;
 import io.unidatum.exchange.sbe.marketdata.BookSnapshotDecoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportDecoder;
 import java.time.Duration;
@@ -23,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -30,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +98,43 @@ class FeedTest implements JournalHandler {
                 assertThat(receiver.book(i).trades()).isEqualTo(model.trades(i));
             }
         }
+    }
+
+    @Test
+    void receiverOfOrdersFollowsTheBookAlsoAfterItsOrdersWereRenumbered() {
+        feed.goLive(System.nanoTime());
+        try (FeedReceiver receiver = new FeedReceiver(aeron, port);
+                OrderReceiver level3 = new OrderReceiver(aeron, port, 1)) {
+            tradeAndAwaitOrders(receiver, level3);
+
+            final EncodingVersionChangedEncoder event = new EncodingVersionChangedEncoder()
+                    .wrap(new UnsafeBuffer(new byte[EncodingVersionChangedEncoder.BLOCK_LENGTH]), 0)
+                    .encodingVersion(EncodingVersions.GROUPS);
+            markets.onEvent(
+                    1, 0, event.sbeTemplateId(), event.buffer(), 0, event.sbeBlockLength(), event.sbeSchemaVersion());
+            assertThat(quantitiesById()).isNotEqualTo(level3.poll());
+
+            tradeAndAwaitOrders(receiver, level3);
+        }
+    }
+
+    private void tradeAndAwaitOrders(final FeedReceiver receiver, final OrderReceiver level3) {
+        for (int i = 0; i < 300 || markets.market(1).orderCount() == 0; i++) {
+            deliver(model.randomCommand(random));
+            step(receiver);
+            level3.poll();
+        }
+        until(receiver, () -> level3.poll().equals(quantitiesById()));
+    }
+
+    private Map<Long, Long> quantitiesById() {
+        final Map<Long, Long> quantities = new HashMap<>();
+        for (final Side side : List.of(Side.BUY, Side.SELL)) {
+            for (RestingOrder order = markets.market(1).orders(side).first(); order != null; order = order.behind()) {
+                quantities.put(order.publicId(), order.displayed());
+            }
+        }
+        return quantities;
     }
 
     @Test
