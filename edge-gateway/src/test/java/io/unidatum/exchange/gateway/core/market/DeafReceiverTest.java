@@ -24,7 +24,7 @@ class DeafReceiverTest {
     private static final int PORT = FreePorts.basePort(1);
     private static final long BYTES = 2L * FeedLayout.TERM_LENGTH;
 
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(2 * TickerEncoder.BLOCK_LENGTH);
     private long sequence;
 
     /** A gateway's subscriber, and the sequence of the last ticker that it has received. */

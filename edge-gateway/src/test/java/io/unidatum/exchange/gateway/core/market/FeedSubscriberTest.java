@@ -26,7 +26,7 @@ class FeedSubscriberTest {
     private static final long LIVENESS_NS = 1_200_000_000L;
     private static final int PORT = FreePorts.basePort(1);
 
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(2 * TickerEncoder.BLOCK_LENGTH);
     private final List<FeedMessage> received = new ArrayList<>();
     private FeedSubscriber subscriber;
     private long sequence;
