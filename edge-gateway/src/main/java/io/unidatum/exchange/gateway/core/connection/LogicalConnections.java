@@ -14,8 +14,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.vertx.core.Context;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -43,6 +45,9 @@ public final class LogicalConnections {
     private final ReopenGate reopenGate;
     private final SecureRandom random = new SecureRandom();
     private final Map<Key, Holding> holdings = new HashMap<>();
+
+    /** Connections whose successor here could not be opened, and whose end the cluster has yet to acknowledge. */
+    private final Set<LogicalConnection> displaced = new HashSet<>();
 
     private record Key(long account, long connectionId) {}
 
@@ -97,6 +102,11 @@ public final class LogicalConnections {
                     socket.logical(null);
                 }
             }
+            if (error != null && before != null) {
+                // The cluster may still have the previous holder, and accepts the loss only under that session id.
+                before.connection().want(ConnectionState.LOST);
+                displaced.add(before.connection());
+            }
             opened.on(error, resumed);
         });
     }
@@ -138,6 +148,10 @@ public final class LogicalConnections {
             if (!isHeldBack && holding.connection().needsReport(session)) {
                 report(holding.connection(), loop, error -> {});
             }
+        }
+        displaced.removeIf(LogicalConnection::isDone);
+        for (final LogicalConnection connection : List.copyOf(displaced)) {
+            report(connection, loop, error -> {});
         }
     }
 
@@ -235,6 +249,7 @@ public final class LogicalConnections {
     }
 
     private void forget(final LogicalConnection connection) {
+        displaced.remove(connection);
         final Key key = new Key(connection.account(), connection.id());
         final Holding holding = holdings.get(key);
         if (holding != null && holding.connection() == connection) {
