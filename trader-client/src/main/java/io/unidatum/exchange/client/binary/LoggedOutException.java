@@ -29,4 +29,9 @@ final class LoggedOutException extends IOException {
     boolean confirmsLogout() {
         return reason == LogoutReason.CLIENT && text.isEmpty();
     }
+
+    /** Whether the client's logout has failed because another session holds the logical connection. */
+    boolean isTooLate() {
+        return reason == LogoutReason.CLIENT && text.equals("CONNECTION_SUPERSEDED");
+    }
 }

@@ -216,7 +216,9 @@ final class SessionLoop implements Inbound.Target {
         isLogoutConfirmed |= isLoggingOut && logout != null && logout.confirmsLogout();
         requests.onDisconnected();
         loggedOn = false;
-        if (isLoggingOut && (isLogoutConfirmed || connectionId == 0)) {
+        // A further logon would take the connection from its new holder, and the logout would cancel that one's orders.
+        final boolean isTooLate = logout != null && logout.isTooLate();
+        if (isLoggingOut && (isLogoutConfirmed || isTooLate || connectionId == 0)) {
             closed = true;
         }
         signal();

@@ -91,6 +91,19 @@ class LogicalConnectionTest extends ScriptedFixture {
     }
 
     @Test
+    void shouldNotTakeTheConnectionBackInOrderToLogOut() throws Exception {
+        final Session session = logOn(ctx);
+        final CompletableFuture<Boolean> isConfirmed =
+                CompletableFuture.supplyAsync(() -> client.logOut(1, TimeUnit.MINUTES));
+
+        session.expect(new LogoutDecoder());
+        session.logOut(LogoutReason.CLIENT, "CONNECTION_SUPERSEDED");
+
+        assertThat(isConfirmed.get(TIMEOUT_NS, TimeUnit.NANOSECONDS)).isFalse();
+        assertThat(client.status().logons()).isEqualTo(1);
+    }
+
+    @Test
     void shouldNotPretendToHaveCancelled() throws Exception {
         logOn(ctx);
 
