@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.market;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,10 @@ final class CompleteFeed {
     /** The memory that a message takes apart from its events, counted in events. */
     private static final int MESSAGE_WEIGHT = 4;
 
+    /** Subscribers who start together read the first pages at once. To keep all pages would take too much memory. */
+    private static final int SHARED_PAGES = 4;
+
+    private final MarketMessage[] sharedPages = new MarketMessage[SHARED_PAGES];
     private final Set<CompleteSubscription> members = new LinkedHashSet<>();
     private final List<Update> updates = new ArrayList<>();
     private final Market market;
@@ -109,7 +114,7 @@ final class CompleteFeed {
             }
         }
         if (!isSnapshotNeeded) {
-            snapshot = null;
+            discardSnapshot();
         }
         discardUpdatesBefore(oldestNeeded);
         if (!budget.allows(backlog)) {
@@ -129,8 +134,7 @@ final class CompleteFeed {
         }
         final MarketListener listener = member.listener();
         while (member.pagesLeft > 0 && listener.isWritable()) {
-            listener.send(
-                    snapshot.page(snapshot.pageCount() - member.pagesLeft--).toMessage(market));
+            listener.send(page(snapshot.pageCount() - member.pagesLeft--));
             if (member.pagesLeft == 0) {
                 member.onSnapshotSent();
             }
@@ -138,6 +142,21 @@ final class CompleteFeed {
         while (member.pagesLeft == 0 && member.nextUpdate < firstUpdate + updates.size() && listener.isWritable()) {
             listener.send(updates.get((int) (member.nextUpdate++ - firstUpdate)).message());
         }
+    }
+
+    private MarketMessage page(final int number) {
+        if (number >= SHARED_PAGES) {
+            return snapshot.page(number).toMessage(market);
+        }
+        if (sharedPages[number] == null) {
+            sharedPages[number] = snapshot.page(number).toMessage(market);
+        }
+        return sharedPages[number];
+    }
+
+    private void discardSnapshot() {
+        snapshot = null;
+        Arrays.fill(sharedPages, null);
     }
 
     private void request() {
@@ -170,7 +189,7 @@ final class CompleteFeed {
 
     /** Discards all that is kept. Only subscribers who have received everything continue without a new snapshot. */
     private void discardBacklog() {
-        snapshot = null;
+        discardSnapshot();
         discardUpdatesBefore(firstUpdate + updates.size());
         for (final CompleteSubscription member : members) {
             if (member.pagesLeft > 0 || member.nextUpdate < firstUpdate) {

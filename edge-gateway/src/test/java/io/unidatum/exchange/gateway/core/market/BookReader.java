@@ -32,6 +32,7 @@ final class BookReader implements MarketListener {
     /** The number of further messages that the reader takes. */
     int room = Integer.MAX_VALUE;
 
+    MarketMessage firstMessage;
     int snapshots;
     int messages;
     private boolean isInSnapshot;
@@ -55,6 +56,9 @@ final class BookReader implements MarketListener {
 
     @Override
     public void send(final MarketMessage message) {
+        if (firstMessage == null) {
+            firstMessage = message;
+        }
         room--;
         messages++;
         final UnsafeBuffer frame = new UnsafeBuffer(message.sbe());

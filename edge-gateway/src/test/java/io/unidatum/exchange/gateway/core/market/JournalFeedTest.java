@@ -137,6 +137,7 @@ class JournalFeedTest {
         placeAndCancel(10);
         final BookReader joining = new BookReader(gateway.hub, Channel.LEVEL3_COMPLETE);
         assertThat(slow.messages).isEqualTo(1);
+        assertThat(slow.firstMessage).isSameAs(quick.firstMessage).isSameAs(joining.firstMessage);
         resume(slow);
         assertThat(slow.events).hasSize(20).isEqualTo(quick.events).isEqualTo(joining.events);
         assertThat(slow.snapshots).isEqualTo(1);
