@@ -11,7 +11,7 @@ import java.util.Set;
  * takes a while to read, so each subscriber moves at its own pace through one shared snapshot and one shared list of
  * updates. A subscriber that falls too far behind starts again with a snapshot. Confined to the hub's event loop.
  */
-final class CompleteFeed {
+final class CompleteFeed implements BacklogBudget.Holder {
     /** Events are merged into one message until it has this many. */
     private static final int MESSAGE_EVENTS = 1_000;
 
@@ -117,9 +117,6 @@ final class CompleteFeed {
             discardSnapshot();
         }
         discardUpdatesBefore(oldestNeeded);
-        if (!budget.allows(backlog)) {
-            discardBacklog();
-        }
     }
 
     /** Sends a subscriber as much as it has room for. */
@@ -188,7 +185,8 @@ final class CompleteFeed {
     }
 
     /** Discards all that is kept. Only subscribers who have received everything continue without a new snapshot. */
-    private void discardBacklog() {
+    @Override
+    public void discardBacklog() {
         discardSnapshot();
         discardUpdatesBefore(firstUpdate + updates.size());
         for (final CompleteSubscription member : members) {
@@ -200,7 +198,7 @@ final class CompleteFeed {
     }
 
     private void setBacklog(final int size) {
-        budget.onChange(backlog, size);
+        budget.onChange(this, size);
         backlog = size;
     }
 }

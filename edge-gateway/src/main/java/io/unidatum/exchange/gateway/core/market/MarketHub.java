@@ -89,6 +89,7 @@ public final class MarketHub {
         }
         changed.forEach(Market::publish);
         changed.clear();
+        backlogs.enforce();
         listeners.forEach(FeedListener::onBatchEnd);
     }
 
