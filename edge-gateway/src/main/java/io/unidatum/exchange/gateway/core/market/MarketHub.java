@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the market data of all instruments. Books and trades come from the gateway's own journal, and tickers from the
@@ -23,6 +25,7 @@ public final class MarketHub {
     public static final int SNAPSHOT_TRADES = 50;
     public static final int MAX_LEVELS = 1_000;
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(MarketHub.class);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Map<Integer, Market> markets = new HashMap<>();
@@ -98,10 +101,15 @@ public final class MarketHub {
         if (message instanceof FeedMessage.Book && !market.isKnown()) {
             status = new Status(status.lastMessageNs(), status.journalSequence(), status.books() + 1);
         }
-        market.on(message, journalSequence);
         changed.add(market);
-        for (int i = 0; i < listeners.size(); i++) {
-            listeners.get(i).on(market, message);
+        try {
+            market.on(message, journalSequence);
+            for (int i = 0; i < listeners.size(); i++) {
+                listeners.get(i).on(market, message);
+            }
+        } catch (final RuntimeException ex) {
+            // A book changes before anyone hears of it. No later snapshot would make up for the rest of the batch.
+            LOGGER.error("event=market_message_failed instrument={}", market.instrumentId(), ex);
         }
     }
 

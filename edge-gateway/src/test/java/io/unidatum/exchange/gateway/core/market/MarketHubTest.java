@@ -60,6 +60,21 @@ class MarketHubTest {
     }
 
     @Test
+    void shouldKeepTheBookExactWhenAListenerFails() {
+        final Random random = new Random(5);
+        hub.onMessages(List.of(changeAndSnapshot(random)));
+        final Client client = new Client(5);
+        hub.subscribe(client, Channel.ORDERBOOK, DEC_USD, 5, null);
+        hub.listen((market, message) -> {
+            throw new IllegalStateException("the listener has failed");
+        });
+
+        hub.onMessages(List.of(change(random), change(random), change(random)));
+
+        client.expect(bids, asks, sequence);
+    }
+
+    @Test
     void shouldSendASlowClientNothingUntilThereIsRoomAndThenASnapshot() {
         final Random random = new Random(5);
         hub.onMessages(List.of(changeAndSnapshot(random)));
