@@ -182,10 +182,10 @@ public final class BinaryVerticle extends VerticleBase {
         }
     }
 
-    /** Whether every heartbeat would now be flagged as stale. */
-    boolean hasLostCluster() {
+    /** Whether every heartbeat of a session, with or without private events, would now be flagged as stale. */
+    boolean hasLostCluster(final boolean needsEvents) {
         cluster.poll(System.nanoTime(), shortestHeartbeatNs);
-        return cluster.isLost();
+        return cluster.isLost(needsEvents);
     }
 
     /** Counts a new session of an account if the limits allow it. */
@@ -322,7 +322,7 @@ public final class BinaryVerticle extends VerticleBase {
         final long nowNs = System.nanoTime();
         final long logonNs = settings.logonTimeout.toNanos();
         cluster.poll(nowNs, shortestHeartbeatNs);
-        if (!cluster.isLost()) {
+        if (!cluster.isLost(true)) {
             streams.continueInterrupted();
         }
         shortestHeartbeatNs = Long.MAX_VALUE;
@@ -344,7 +344,7 @@ public final class BinaryVerticle extends VerticleBase {
 
     private void keepAlive(final BinarySession session, final long nowNs) {
         final long intervalNs = TimeUnit.MILLISECONDS.toNanos(session.heartbeatMs);
-        final boolean isStale = cluster.isStale(nowNs, intervalNs);
+        final boolean isStale = cluster.isStale(nowNs, intervalNs, session.eventsAfter >= 0);
         shortestHeartbeatNs = Math.min(shortestHeartbeatNs, intervalNs);
         queries.sendChangedMarkets(session);
         if (nowNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {

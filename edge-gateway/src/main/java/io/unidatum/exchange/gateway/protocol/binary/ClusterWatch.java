@@ -17,7 +17,8 @@ final class ClusterWatch {
     private final Supplier<ClusterClientStatus> cluster;
     private final BooleanSupplier isViewCurrent;
     private final Runnable probe;
-    private boolean isLost;
+    private boolean isDisconnected;
+    private boolean isViewLate;
     private boolean isProbing;
     private long probedNs;
 
@@ -32,7 +33,8 @@ final class ClusterWatch {
     /** Updates the state. The interval is the shortest of all sessions, or {@link Long#MAX_VALUE} if there is none. */
     void poll(final long nowNs, final long shortestIntervalNs) {
         final ClusterClientStatus status = cluster.get();
-        isLost = !status.connected() || !isViewCurrent.getAsBoolean();
+        isDisconnected = !status.connected();
+        isViewLate = !isViewCurrent.getAsBoolean();
         if (isProbing && status.lastAnswerAgeNs() <= nowNs - probedNs) {
             isProbing = false;
         }
@@ -43,13 +45,13 @@ final class ClusterWatch {
         }
     }
 
-    /** Whether, at the last poll, the gateway had no cluster or its events were late. */
-    boolean isLost() {
-        return isLost;
+    /** Whether, at the last poll, the gateway had no cluster or events are needed and were late. */
+    boolean isLost(final boolean needsEvents) {
+        return isDisconnected || needsEvents && isViewLate;
     }
 
     /** Whether a session with this heartbeat interval must not rely on the gateway. */
-    boolean isStale(final long nowNs, final long intervalNs) {
-        return isLost || isProbing && nowNs - probedNs >= intervalNs;
+    boolean isStale(final long nowNs, final long intervalNs, final boolean needsEvents) {
+        return isLost(needsEvents) || isProbing && nowNs - probedNs >= intervalNs;
     }
 }

@@ -41,12 +41,12 @@ final class LogonHandler {
             session.refuse(RejectCode.BAD_MESSAGE, header.templateId());
             return false;
         }
+        logon.wrapAndApplyHeader(buffer, offset, header);
         // A client that leaves a stale gateway must not take its logical connection to another stale one.
-        if (server.hasLostCluster() || !parts.keys().isComplete()) {
+        if (server.hasLostCluster(logon.eventsAfter() >= 0) || !parts.keys().isComplete()) {
             session.refuse(RejectCode.UNAVAILABLE_YET, header.templateId());
             return false;
         }
-        logon.wrapAndApplyHeader(buffer, offset, header);
         final LogonCheck.Result result = check.check(logon, session.serverNonce, session.address());
         final RejectCode code = result.code() != RejectCode.NULL_VAL
                 ? result.code()

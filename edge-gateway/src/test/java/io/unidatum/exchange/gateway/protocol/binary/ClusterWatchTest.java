@@ -47,9 +47,19 @@ class ClusterWatchTest {
         assertThat(isStaleAt(0)).isTrue();
     }
 
+    @Test
+    void shouldServeASessionWithoutEventsWhileEventsAreLate() {
+        isViewCurrent = false;
+        watch.poll(nowNs, INTERVAL_NS);
+
+        assertThat(watch.isLost(true)).isTrue();
+        assertThat(watch.isLost(false)).isFalse();
+        assertThat(watch.isStale(nowNs, INTERVAL_NS, false)).isFalse();
+    }
+
     private boolean isStaleAt(final long timeNs) {
         nowNs = timeNs;
         watch.poll(nowNs, INTERVAL_NS);
-        return watch.isStale(nowNs, INTERVAL_NS);
+        return watch.isStale(nowNs, INTERVAL_NS, true);
     }
 }
