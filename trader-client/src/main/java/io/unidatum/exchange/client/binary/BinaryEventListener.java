@@ -19,7 +19,7 @@ import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
  *
  * <p>Each fill is delivered exactly once, unless {@link #onFillsMissing} says otherwise. Other events are delivered at
  * least once: after a reconnect, the stream starts again at an earlier sequence. Each event carries its global
- * sequence.
+ * sequence. A fill that one gateway could not read may come from the next, after newer ones.
  */
 public interface BinaryEventListener {
     /**

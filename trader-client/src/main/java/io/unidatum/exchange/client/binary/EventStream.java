@@ -11,9 +11,10 @@ import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.ProtectionUpdateDecoder;
 import io.unidatum.exchange.sbe.session.StreamKind;
 import io.unidatum.exchange.sbe.session.TransferUpdateDecoder;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.LongHashSet;
 
 /**
  * Passes an account's events to the listener, and keeps the position from which the next logon resumes. Confined to the
@@ -35,11 +36,13 @@ final class EventStream {
     private final DeadManUpdateDecoder deadMan = new DeadManUpdateDecoder();
     private final BinaryEventListener listener;
 
-    /** The orders whose fills at {@link #lastFillSequence} were delivered. A trade can have two of one account. */
-    private final LongHashSet lastFilledOrders = new LongHashSet();
+    /** The delivered fills that the position has yet to pass. Earlier ones may be missing between them. */
+    private final Set<FillKey> recentFills = new LinkedHashSet<>();
 
     private volatile long position;
-    private long lastFillSequence;
+
+    /** The sequence of the latest delivered fill that the position has passed. */
+    private long passedFillSequence;
 
     /** The position from which the gateway owes the fills; 0 if it knows of none. */
     private long owedAfter;
@@ -48,6 +51,9 @@ final class EventStream {
     private ExpandableArrayBuffer snapshot;
 
     private int snapshotLength;
+
+    /** A trade can have two fills of one account. */
+    private record FillKey(long sequence, long orderId) {}
 
     EventStream(final BinaryEventListener listener, final long position) {
         this.listener = listener;
@@ -67,7 +73,7 @@ final class EventStream {
 
     void onHeartbeat(final long eventsThrough) {
         if (eventsThrough > 0 && snapshot == null) {
-            position = eventsThrough;
+            advanceTo(eventsThrough);
         }
     }
 
@@ -100,7 +106,8 @@ final class EventStream {
         switch (header.wrap(buffer, offset).templateId()) {
             case EventsStartDecoder.TEMPLATE_ID -> onStart(start.wrapAndApplyHeader(buffer, offset, header));
             case EventsThroughDecoder.TEMPLATE_ID -> {
-                position = through.wrapAndApplyHeader(buffer, offset, header).sequence();
+                through.wrapAndApplyHeader(buffer, offset, header);
+                advanceTo(through.sequence());
                 owedAfter = position;
                 listener.onEventsThrough(position);
             }
@@ -130,7 +137,8 @@ final class EventStream {
             }
             if (event.sequence() < owedAfter) {
                 // The exchange was restored to an earlier point, so new fills may have sequences that were seen before.
-                lastFillSequence = 0;
+                passedFillSequence = 0;
+                recentFills.clear();
             }
         }
         listener.onEventsStart(event.kind(), event.sequence());
@@ -144,13 +152,22 @@ final class EventStream {
         return event.sequence() == position ? 0 : position;
     }
 
-    /** Drops repeated fills. They come in the order of their sequences, also when a resume repeats them. */
-    private void onFill(final FillDecoder event) {
-        if (event.sequence() > lastFillSequence) {
-            lastFillSequence = event.sequence();
-            lastFilledOrders.clear();
+    private void advanceTo(final long sequence) {
+        position = sequence;
+        if (recentFills.isEmpty()) {
+            return;
         }
-        if (event.sequence() == lastFillSequence && lastFilledOrders.add(event.orderId())) {
+        for (final FillKey key : recentFills) {
+            if (key.sequence() <= sequence) {
+                passedFillSequence = Math.max(passedFillSequence, key.sequence());
+            }
+        }
+        recentFills.removeIf(key -> key.sequence() <= sequence);
+    }
+
+    /** Drops repeated fills. A resume may bring older fills that the previous gateway could not read. */
+    private void onFill(final FillDecoder event) {
+        if (event.sequence() > passedFillSequence && recentFills.add(new FillKey(event.sequence(), event.orderId()))) {
             listener.onFill(event);
         }
     }

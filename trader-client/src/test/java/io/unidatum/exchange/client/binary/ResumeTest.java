@@ -36,6 +36,22 @@ class ResumeTest extends ScriptedFixture {
     }
 
     @Test
+    void shouldDeliverAnOlderFillThatABrokenResumeHadLeftOut() throws Exception {
+        final Session broken = logOn(ctx);
+        fill(broken, 300, 1);
+        broken.hangUp();
+
+        final Session next = second.logOn();
+        fill(next, 200, 1);
+        fill(next, 300, 1);
+        through(next, 300);
+        fill(next, 200, 1);
+        through(next, 301);
+
+        heard.expect("fill 300 of 1", "fill 200 of 1", "through 300", "through 301");
+    }
+
+    @Test
     void shouldKeepItsPositionAndTheListenersStateUntilASnapshotIsWhole() throws Exception {
         final Session broken = logOn(ctx);
         start(broken, StreamKind.SNAPSHOT, 500, 0);
