@@ -236,16 +236,32 @@ public final class BinaryClient implements AutoCloseable {
     /**
      * Logs out as {@link #logOut} does, and waits up to 5 s. It does nothing if the client is closed already.
      *
+     * <p>In a listener it neither waits nor throws. The logout goes on in the background, and events may arrive until
+     * it ends. If it is not confirmed, a warning is written to the {@link System.Logger}.
+     *
      * @throws IllegalStateException if the client has a logical connection, and the exchange has not confirmed that its
      *     orders are cancelled. The client is closed nevertheless.
      */
     @Override
     public void close() {
-        if (!loop.isClosed() && !logOut(LOGOUT_TIMEOUT_S, TimeUnit.SECONDS)) {
-            final BinaryClientStatus status = status();
-            throw new IllegalStateException("the logout was not confirmed, so the orders of connection "
-                    + status.connectionId() + " may stay open until its grace period ends: " + status.problem());
+        if (loop.isClosed()) {
+            return;
         }
+        if (loop.mustLogOutInBackground()) {
+            loop.logOutInBackground(TimeUnit.SECONDS.toNanos(LOGOUT_TIMEOUT_S), this::warnOfUnconfirmedLogout);
+        } else if (!logOut(LOGOUT_TIMEOUT_S, TimeUnit.SECONDS)) {
+            throw new IllegalStateException(unconfirmedLogout());
+        }
+    }
+
+    private void warnOfUnconfirmedLogout() {
+        System.getLogger(BinaryClient.class.getName()).log(System.Logger.Level.WARNING, unconfirmedLogout());
+    }
+
+    private String unconfirmedLogout() {
+        final BinaryClientStatus status = status();
+        return "the logout was not confirmed, so the orders of connection " + status.connectionId()
+                + " may stay open until its grace period ends: " + status.problem();
     }
 
     /**

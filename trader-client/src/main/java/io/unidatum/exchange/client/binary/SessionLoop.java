@@ -103,13 +103,30 @@ final class SessionLoop implements Inbound.Target {
     /** Logs out and stops. Returns true if there is no logical connection, or the exchange has closed it. */
     boolean logOut(final long timeoutNs) {
         if (!isClosed()) {
-            requests.close();
-            isLoggingOut = true;
-            requests.logOut();
-            awaitLogout(timeoutNs);
-            stop();
+            beginLogout();
+            endLogout(timeoutNs);
         }
         return connectionId == 0 || isLogoutConfirmed;
+    }
+
+    /** Whether the caller is a listener, which must not wait, and a logout would need a confirmation. */
+    boolean mustLogOutInBackground() {
+        return connectionId != 0 && (Thread.currentThread() == reader || Thread.currentThread() == timer);
+    }
+
+    /** Sends the logout, and leaves it to another thread to wait for the confirmation and to stop. */
+    void logOutInBackground(final long timeoutNs, final Runnable onUnconfirmed) {
+        beginLogout();
+        final Runnable end = () -> {
+            endLogout(timeoutNs);
+            if (!isLogoutConfirmed) {
+                onUnconfirmed.run();
+            }
+        };
+        final Thread closer = new Thread(end, ctx.name() + "-close");
+        // The process must not end before the result is known.
+        closer.setDaemon(false);
+        closer.start();
     }
 
     /** Stops without logging out. */
@@ -271,6 +288,17 @@ final class SessionLoop implements Inbound.Target {
             }
             requests.onTick(nowNs);
         }
+    }
+
+    private void beginLogout() {
+        requests.close();
+        isLoggingOut = true;
+        requests.logOut();
+    }
+
+    private void endLogout(final long timeoutNs) {
+        awaitLogout(timeoutNs);
+        stop();
     }
 
     /** Waits for the gateway's Logout. With a logical connection, the reader thread logs on again if it must. */

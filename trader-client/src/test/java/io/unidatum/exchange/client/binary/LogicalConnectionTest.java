@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.unidatum.exchange.client.binary.ScriptedGateway.Session;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
+import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedEncoder;
@@ -101,6 +103,33 @@ class LogicalConnectionTest extends ScriptedFixture {
 
         assertThat(isConfirmed.get(TIMEOUT_NS, TimeUnit.NANOSECONDS)).isFalse();
         assertThat(client.status().logons()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldLogOutWhenAListenerClosesIt() throws Exception {
+        final Session session = logOn(ctx);
+        final BinaryOutcomeListener closing = new BinaryOutcomeListener() {
+            @Override
+            public void onOutcome(final CommandOutcomeDecoder outcome) {
+                heard.onOutcome(outcome);
+            }
+
+            @Override
+            public void onFailure(final BinaryFailure failure, final RejectCode code) {
+                client.close();
+                heard.onFailure(failure, code);
+            }
+        };
+        client.submit(massCancel(), TIMEOUT_NS, closing);
+        final MassCancelDecoder command = session.expect(new MassCancelDecoder());
+        final CommandHeaderDecoder header = command.header();
+        session.reject(header.requestIdHigh(), header.requestIdLow(), RejectCode.RATE_LIMITED);
+
+        session.expect(new LogoutDecoder());
+        session.logOut(LogoutReason.CLIENT, "");
+
+        heard.expect("NO_EFFECT RATE_LIMITED", "logged out CLIENT");
+        assertThat(client.logOut(0, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
