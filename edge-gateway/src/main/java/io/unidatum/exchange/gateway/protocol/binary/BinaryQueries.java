@@ -1,8 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.client.view.AccountView;
-import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -93,9 +90,9 @@ final class BinaryQueries {
         final boolean subscribes = referenceDataQuery.subscribe() == BooleanType.TRUE;
         if (admit(session, request, true)) {
             final long account = session.caller.account();
-            respond(session, request, core.readModel().query(account, 0, core.readWait(), view -> {
+            respond(session, request, PrivateEvents.State.query(core.readModel(), account, 0, core.readWait(), state -> {
                 final List<Instrument> markets = core.instruments().all();
-                return new Result(referenceData(view, markets), view.sequence(), subscribes ? markets : null);
+                return new Result(referenceData(state, markets), state.sequence(), subscribes ? markets : null);
             }));
         }
     }
@@ -110,8 +107,8 @@ final class BinaryQueries {
                     session,
                     request,
                     orderId == 0 && clientOrderId.isEmpty()
-                            ? atJournalEnd(account, view -> openOrders(view, account))
-                            : atJournalEnd(account, view -> order(view, account, orderId, clientOrderId))
+                            ? atJournalEnd(account, BinaryQueries::openOrders)
+                            : atJournalEnd(account, state -> order(state, account, orderId, clientOrderId))
                                     .thenCompose(Function.identity()));
         }
     }
@@ -121,59 +118,51 @@ final class BinaryQueries {
                 new Request(header.templateId(), balanceQuery.requestIdHigh(), balanceQuery.requestIdLow());
         if (admit(session, request, session.caller.mayRead())) {
             final long account = session.caller.account();
-            respond(session, request, atJournalEnd(account, view -> balances(view, account)));
+            respond(session, request, atJournalEnd(account, BinaryQueries::balances));
         }
     }
 
     /** The client may come from another gateway, so waiting for this one's acknowledgements is not enough. */
-    private <T> CompletableFuture<T> atJournalEnd(final long account, final Function<ExchangeView, T> query) {
+    private <T> CompletableFuture<T> atJournalEnd(final long account, final Function<PrivateEvents.State, T> query) {
         final ReadModel readModel = core.readModel();
-        return readModel.journalEnd().thenCompose(end -> readModel.query(account, end, core.readWait(), query));
+        return readModel.journalEnd().thenCompose(end -> PrivateEvents.State.query(readModel, account, end, core.readWait(), query));
     }
 
-    private static Frames referenceData(final ExchangeView view, final List<Instrument> markets) {
+    private static Frames referenceData(final PrivateEvents.State state, final List<Instrument> markets) {
         final MessageEncoder encoder = new MessageEncoder();
         final Frames frames = new Frames();
-        view.assets().forEach(asset -> frames.add(encoder.frame(), encoder.asset(asset.assetId(), asset.name())));
+        state.addAssets(frames);
         markets.forEach(market -> frames.add(encoder.frame(), encoder.market(market)));
         return frames;
     }
 
-    private Result openOrders(final ExchangeView view, final long account) {
-        final AccountView owner = ReadModel.requireAccount(view, account);
-        core.readModel().admitList(owner.openOrders().size());
-        final MessageEncoder encoder = new MessageEncoder();
+    private static Result openOrders(final PrivateEvents.State state) {
         final Frames frames = new Frames();
-        owner.openOrders().forEach(order -> frames.add(encoder.frame(), encoder.order(order, order.lastSequence())));
-        return new Result(frames, view.sequence());
+        state.addOpenOrders(frames);
+        return new Result(frames, state.sequence());
     }
 
     private CompletableFuture<Result> order(
-            final ExchangeView view, final long account, final long orderId, final String clientOrderId) {
-        final MessageEncoder encoder = new MessageEncoder();
+            final PrivateEvents.State state, final long account, final long orderId, final String clientOrderId) {
         final Frames frames = new Frames();
-        final Result result = new Result(frames, view.sequence());
+        final Result result = new Result(frames, state.sequence());
         // Only the view knows an order's public id, so the finder serves just the orders that it has evicted.
-        final OrderView order = orderId != 0 ? view.order(orderId) : view.order(account, clientOrderId);
-        if (order != null && order.account() == account) {
-            frames.add(encoder.frame(), encoder.order(order, order.lastSequence()));
+        if (state.addOrder(orderId, clientOrderId, frames)) {
             return CompletableFuture.completedFuture(result);
         }
         return core.finder().latest(account, orderId, clientOrderId).thenApply(stored -> {
             if (stored != null) {
+                final MessageEncoder encoder = new MessageEncoder();
                 frames.add(encoder.frame(), encoder.order(stored));
             }
             return result;
         });
     }
 
-    private static Result balances(final ExchangeView view, final long account) {
-        final MessageEncoder encoder = new MessageEncoder();
+    private static Result balances(final PrivateEvents.State state) {
         final Frames frames = new Frames();
-        ReadModel.requireAccount(view, account)
-                .balances()
-                .forEach(balance -> frames.add(encoder.frame(), encoder.balance(balance, balance.sequence())));
-        return new Result(frames, view.sequence());
+        state.addBalances(frames);
+        return new Result(frames, state.sequence());
     }
 
     private static boolean admit(final BinarySession session, final Request request, final boolean isPermitted) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.client.ClusterClientStatus;
+import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.MissedFills;
@@ -85,7 +86,8 @@ public final class BinaryVerticle extends VerticleBase {
             Core core,
             AccountFeed feed,
             MissedFills missedFills,
-            Supplier<ClusterClientStatus> clusterStatus,
+            BooleanSupplier hasCluster,
+            LongSupplier clusterSilenceNs,
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
@@ -117,7 +119,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.sessionQuota = channels.quota("binary", settings.maxSessions);
         final ReadModel readModel = parts.core().readModel();
         this.streams = new EventStreams(this, parts, settings.replayBytes);
-        this.cluster = new ClusterWatch(parts.clusterStatus(), () -> isCurrent(readModel), readModel::journalEnd);
+        this.cluster = new ClusterWatch(parts.hasCluster(), parts.clusterSilenceNs(), () -> isCurrent(readModel), readModel::journalEnd);
         this.queries = new BinaryQueries(this, parts.core());
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // Leave half of the window to the other protocols, so that market makers cannot starve them.

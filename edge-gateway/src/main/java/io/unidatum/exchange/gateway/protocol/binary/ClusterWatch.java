@@ -1,9 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.client.ClusterClientStatus;
+import java.util.function.LongSupplier;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Decides whether heartbeats are flagged as stale. The cluster client notices a silent cluster after two seconds, which
@@ -14,7 +13,8 @@ final class ClusterWatch {
     /** How often the cluster client probes an idle cluster by itself. */
     private static final long CLIENT_PROBE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Supplier<ClusterClientStatus> cluster;
+    private final BooleanSupplier isConnected;
+    private final LongSupplier silenceNs;
     private final BooleanSupplier isViewCurrent;
     private final Runnable probe;
     private boolean isDisconnected;
@@ -24,21 +24,22 @@ final class ClusterWatch {
 
     /** {@code probe} sends the cluster a request without waiting for its response. */
     ClusterWatch(
-            final Supplier<ClusterClientStatus> cluster, final BooleanSupplier isViewCurrent, final Runnable probe) {
-        this.cluster = cluster;
+            final BooleanSupplier isConnected, final LongSupplier silenceNs, final BooleanSupplier isViewCurrent, final Runnable probe) {
+        this.isConnected = isConnected;
+        this.silenceNs = silenceNs;
         this.isViewCurrent = isViewCurrent;
         this.probe = probe;
     }
 
     /** Updates the state. The interval is the shortest of all sessions, or {@link Long#MAX_VALUE} if there is none. */
     void poll(final long nowNs, final long shortestIntervalNs) {
-        final ClusterClientStatus status = cluster.get();
-        isDisconnected = !status.connected();
+        final long silentNs = silenceNs.getAsLong();
+        isDisconnected = !isConnected.getAsBoolean();
         isViewLate = !isViewCurrent.getAsBoolean();
-        if (isProbing && status.lastAnswerAgeNs() <= nowNs - probedNs) {
+        if (isProbing && silentNs <= nowNs - probedNs) {
             isProbing = false;
         }
-        if (!isProbing && shortestIntervalNs < CLIENT_PROBE_NS && status.lastAnswerAgeNs() >= shortestIntervalNs / 2) {
+        if (!isProbing && shortestIntervalNs < CLIENT_PROBE_NS && silentNs >= shortestIntervalNs / 2) {
             isProbing = true;
             probedNs = nowNs;
             probe.run();

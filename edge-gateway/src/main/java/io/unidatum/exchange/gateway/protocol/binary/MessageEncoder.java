@@ -149,7 +149,35 @@ final class MessageEncoder {
     }
 
     int order(final OrderView view, final long sequence) {
-        OrderEncoder.encode(view, sequence, order.wrapAndApplyHeader(buffer, MESSAGE, header));
+        order.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence)
+                .time(view.updatedTime())
+                .orderId(view.orderId())
+                .acceptedTime(view.acceptedTime())
+                .price(view.price())
+                .quantity(view.quantity())
+                .leavesQuantity(view.leaves())
+                .filledQuantity(view.filledQuantity())
+                .filledNotional(view.filledNotional())
+                .fee(view.fee())
+                .instrumentId(view.instrumentId())
+                .side(view.side())
+                .orderType(view.orderType())
+                .timeInForce(view.timeInForce())
+                .status(view.status())
+                .cancelReason(view.cancelReason())
+                .publicId(view.publicId())
+                .triggeredTime(view.triggeredTime())
+                .selfTradePrevention(view.selfTradePrevention())
+                .waitingForTrigger(flag(view.isWaiting() && view.isOpen()));
+        order.flags()
+                .clear()
+                .postOnly(view.postOnly())
+                .reduceOnly(view.reduceOnly())
+                .massQuote(view.massQuote())
+                .rejectIfTriggered(view.rejectIfTriggered())
+                .pending(view.isPending());
+        view.exitOptions().encode(order.flags());
+        OrderEncoder.encodeIdAndTerms(view.clientOrderId(), view.orderId(), view.specialTerms(), order);
         return framed(order.encodedLength());
     }
 

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.core.view.OrderDetails;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.SpecialTerms;
@@ -10,41 +9,9 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.session.OrderUpdateEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** Fills in an OrderUpdate, from the view or from the ledger's record of the order. Stateless; does not allocate. */
+/** Fills in an OrderUpdate from the ledger's record, and the terms of any order. Stateless; does not allocate. */
 final class OrderEncoder {
     private OrderEncoder() {}
-
-    static void encode(final OrderView view, final long sequence, final OrderUpdateEncoder update) {
-        update.sequence(sequence)
-                .time(view.updatedTime())
-                .orderId(view.orderId())
-                .acceptedTime(view.acceptedTime())
-                .price(view.price())
-                .quantity(view.quantity())
-                .leavesQuantity(view.leaves())
-                .filledQuantity(view.filledQuantity())
-                .filledNotional(view.filledNotional())
-                .fee(view.fee())
-                .instrumentId(view.instrumentId())
-                .side(view.side())
-                .orderType(view.orderType())
-                .timeInForce(view.timeInForce())
-                .status(view.status())
-                .cancelReason(view.cancelReason())
-                .publicId(view.publicId())
-                .triggeredTime(view.triggeredTime())
-                .selfTradePrevention(view.selfTradePrevention())
-                .waitingForTrigger(view.isWaiting() && view.isOpen() ? BooleanType.TRUE : BooleanType.FALSE);
-        update.flags()
-                .clear()
-                .postOnly(view.postOnly())
-                .reduceOnly(view.reduceOnly())
-                .massQuote(view.massQuote())
-                .rejectIfTriggered(view.rejectIfTriggered())
-                .pending(view.isPending());
-        view.exitOptions().encode(update.flags());
-        encodeIdAndTerms(view.clientOrderId(), view.orderId(), view.specialTerms(), update);
-    }
 
     /** The ledger stores neither the public id nor the flag rejectIfTriggered. */
     static void encode(final OrderRecord record, final OrderUpdateEncoder update) {
@@ -80,7 +47,7 @@ final class OrderEncoder {
         encodeIdAndTerms(record.clientOrderId(), record.orderId(), details.terms(), update);
     }
 
-    private static void encodeIdAndTerms(
+    static void encodeIdAndTerms(
             final String clientOrderId, final long orderId, final SpecialTerms terms, final OrderUpdateEncoder update) {
         update.stopPrice(terms.stopPrice())
                 .displayQuantity(terms.displayQuantity())

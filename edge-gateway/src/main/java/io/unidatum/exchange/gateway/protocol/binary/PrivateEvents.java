@@ -1,5 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -224,5 +229,90 @@ final class PrivateEvents implements AccountFeed.Recorder {
         final LongHashSet copy = new LongHashSet();
         copy.addAll(followed);
         return copy;
+    }
+
+    /** Encodes an account's present state straight from the view. Valid only during a query of the read model. */
+    static final class State {
+        private final MessageEncoder encoder = new MessageEncoder();
+        private final ReadModel readModel;
+        private final ExchangeView view;
+        private final long account;
+
+        private State(final ReadModel readModel, final ExchangeView view, final long account) {
+            this.readModel = readModel;
+            this.view = view;
+            this.account = account;
+        }
+
+        /** Runs a query as {@link ReadModel#query} does. */
+        static <T> CompletableFuture<T> query(
+                final ReadModel readModel,
+                final long account,
+                final long minSequence,
+                final Duration wait,
+                final Function<State, T> query) {
+            return readModel.query(account, minSequence, wait, view -> query.apply(new State(readModel, view, account)));
+        }
+
+        long sequence() {
+            return view.sequence();
+        }
+
+        long time() {
+            return view.time();
+        }
+
+        /** A sequence that no fill of the account exceeds; 0 if there is no such account. */
+        long lastFill() {
+            final AccountView owner = view.account(account);
+            return owner == null ? 0 : ExchangeHistory.lastFill(owner);
+        }
+
+        void addAssets(final Frames frames) {
+            view.assets().forEach(asset -> frames.add(encoder.frame(), encoder.asset(asset.assetId(), asset.name())));
+        }
+
+        void addOpenOrders(final Frames frames) {
+            final AccountView owner = ReadModel.requireAccount(view, account);
+            readModel.admitList(owner.openOrders().size());
+            owner.openOrders()
+                    .forEach(order -> frames.add(encoder.frame(), encoder.order(order, order.lastSequence())));
+        }
+
+        /** Adds an order by its id or, if that is 0, by its client order id. Returns false if the view lacks it. */
+        boolean addOrder(final long orderId, final String clientOrderId, final Frames frames) {
+            final OrderView order = orderId != 0 ? view.order(orderId) : view.order(account, clientOrderId);
+            if (order == null || order.account() != account) {
+                return false;
+            }
+            frames.add(encoder.frame(), encoder.order(order, order.lastSequence()));
+            return true;
+        }
+
+        void addBalances(final Frames frames) {
+            ReadModel.requireAccount(view, account)
+                    .balances()
+                    .forEach(balance -> frames.add(encoder.frame(), encoder.balance(balance, balance.sequence())));
+        }
+
+        /** Adds the body of a stream's snapshot, which is empty if there is no such account. */
+        void addSnapshot(final Frames frames) {
+            final AccountView owner = view.account(account);
+            if (owner == null) {
+                return;
+            }
+            final byte[] frame = encoder.frame();
+            final long sequence = view.sequence();
+            readModel.admitList(owner.openOrders().size());
+            frames.add(frame, encoder.account(owner, sequence));
+            owner.balances().forEach(balance -> frames.add(frame, encoder.balance(balance, sequence)));
+            owner.openOrders().forEach(order -> frames.add(frame, encoder.order(order, sequence)));
+            owner.protections()
+                    .values()
+                    .forEach(protection -> frames.add(frame, encoder.protection(protection, sequence)));
+            if (owner.deadManDeadline() != 0) {
+                frames.add(frame, encoder.deadMan(owner, sequence));
+            }
+        }
     }
 }

@@ -1,10 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.client.view.AccountView;
-import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.account.MissedFills;
-import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.sbe.session.StreamKind;
 import java.time.Duration;
@@ -77,15 +74,13 @@ final class StreamStart {
     }
 
     private CompletableFuture<Void> continueAfter(final long known) {
-        return readModel
-                .query(account, known, VIEW_WAIT, view -> continueAfter(known, view))
+        return PrivateEvents.State.query(readModel, account, known, VIEW_WAIT, state -> continueAfter(known, state))
                 .thenCompose(Function.identity());
     }
 
-    private CompletableFuture<Void> continueAfter(final long known, final ExchangeView view) {
+    private CompletableFuture<Void> continueAfter(final long known, final PrivateEvents.State state) {
         final Frames frames = new Frames();
-        final AccountView owner = view.account(account);
-        final boolean mayHaveFills = known != 0 && owner != null && ExchangeHistory.lastFill(owner) > known;
+        final boolean mayHaveFills = known != 0 && state.lastFill() > known;
         // The ledger supplies nothing but fills, so a snapshot must follow it, and a replay matters only for its fills.
         final boolean usedLedger = ledgerRounds > 0;
         final boolean isReplayed = known != 0 && events.canReplay(known) && (mayHaveFills || !usedLedger);
@@ -94,15 +89,16 @@ final class StreamStart {
             events.replay(account, known, frames);
         } else if (mayHaveFills) {
             if (ledgerRounds < MAX_LEDGER_ROUNDS) {
-                return readLedger(known, ExchangeHistory.lastFill(owner), view.sequence());
+                return readLedger(known, state.lastFill(), state.sequence());
             }
             onMissing(known);
         }
         if (!isReplayed || usedLedger) {
-            snapshot(owner, view.sequence(), frames);
+            frames.add(encoder.frame(), encoder.start(StreamKind.SNAPSHOT, state.sequence(), fillsMissingAfter));
+            state.addSnapshot(frames);
         }
-        frames.add(encoder.frame(), encoder.through(view.sequence(), view.time()));
-        target.onCaughtUp(frames, view.sequence());
+        frames.add(encoder.frame(), encoder.through(state.sequence(), state.time()));
+        target.onCaughtUp(frames, state.sequence());
         return DONE;
     }
 
@@ -139,22 +135,6 @@ final class StreamStart {
         if (!isResumed) {
             isResumed = true;
             frames.add(encoder.frame(), encoder.start(StreamKind.RESUMED, after, 0));
-        }
-    }
-
-    private void snapshot(final AccountView owner, final long sequence, final Frames frames) {
-        final byte[] frame = encoder.frame();
-        frames.add(frame, encoder.start(StreamKind.SNAPSHOT, sequence, fillsMissingAfter));
-        if (owner == null) {
-            return;
-        }
-        readModel.admitList(owner.openOrders().size());
-        frames.add(frame, encoder.account(owner, sequence));
-        owner.balances().forEach(balance -> frames.add(frame, encoder.balance(balance, sequence)));
-        owner.openOrders().forEach(order -> frames.add(frame, encoder.order(order, sequence)));
-        owner.protections().values().forEach(protection -> frames.add(frame, encoder.protection(protection, sequence)));
-        if (owner.deadManDeadline() != 0) {
-            frames.add(frame, encoder.deadMan(owner, sequence));
         }
     }
 }

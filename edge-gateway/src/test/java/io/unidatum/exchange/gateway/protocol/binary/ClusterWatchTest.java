@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.protocol.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.client.ClusterClientStatus;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +14,7 @@ class ClusterWatchTest {
     private int probes;
 
     private final ClusterWatch watch = new ClusterWatch(
-            () -> new ClusterClientStatus(true, 0, 0, nowNs - answeredNs, 0, 0, 0, ""),
+            () -> true, () -> nowNs - answeredNs,
             () -> isViewCurrent,
             () -> probes++);
 
