@@ -90,10 +90,13 @@ final class BinaryQueries {
         final boolean subscribes = referenceDataQuery.subscribe() == BooleanType.TRUE;
         if (admit(session, request, true)) {
             final long account = session.caller.account();
-            respond(session, request, PrivateEvents.State.query(core.readModel(), account, 0, core.readWait(), state -> {
-                final List<Instrument> markets = core.instruments().all();
-                return new Result(referenceData(state, markets), state.sequence(), subscribes ? markets : null);
-            }));
+            respond(
+                    session,
+                    request,
+                    PrivateEvents.State.query(core.readModel(), account, 0, core.readWait(), state -> {
+                        final List<Instrument> markets = core.instruments().all();
+                        return new Result(referenceData(state, markets), state.sequence(), subscribes ? markets : null);
+                    }));
         }
     }
 
@@ -125,7 +128,9 @@ final class BinaryQueries {
     /** The client may come from another gateway, so waiting for this one's acknowledgements is not enough. */
     private <T> CompletableFuture<T> atJournalEnd(final long account, final Function<PrivateEvents.State, T> query) {
         final ReadModel readModel = core.readModel();
-        return readModel.journalEnd().thenCompose(end -> PrivateEvents.State.query(readModel, account, end, core.readWait(), query));
+        return readModel
+                .journalEnd()
+                .thenCompose(end -> PrivateEvents.State.query(readModel, account, end, core.readWait(), query));
     }
 
     private static Frames referenceData(final PrivateEvents.State state, final List<Instrument> markets) {

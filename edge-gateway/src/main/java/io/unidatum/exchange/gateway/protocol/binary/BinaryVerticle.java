@@ -1,7 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import java.util.function.LongSupplier;
-import java.util.function.BooleanSupplier;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.MissedFills;
@@ -38,6 +36,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -119,7 +119,8 @@ public final class BinaryVerticle extends VerticleBase {
         this.sessionQuota = channels.quota("binary", settings.maxSessions);
         final ReadModel readModel = parts.core().readModel();
         this.streams = new EventStreams(this, parts, settings.replayBytes);
-        this.cluster = new ClusterWatch(parts.hasCluster(), parts.clusterSilenceNs(), () -> isCurrent(readModel), readModel::journalEnd);
+        this.cluster = new ClusterWatch(
+                parts.hasCluster(), parts.clusterSilenceNs(), () -> isCurrent(readModel), readModel::journalEnd);
         this.queries = new BinaryQueries(this, parts.core());
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // Leave half of the window to the other protocols, so that market makers cannot starve them.

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import java.util.function.LongSupplier;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Decides whether heartbeats are flagged as stale. The cluster client notices a silent cluster after two seconds, which
@@ -24,7 +24,10 @@ final class ClusterWatch {
 
     /** {@code probe} sends the cluster a request without waiting for its response. */
     ClusterWatch(
-            final BooleanSupplier isConnected, final LongSupplier silenceNs, final BooleanSupplier isViewCurrent, final Runnable probe) {
+            final BooleanSupplier isConnected,
+            final LongSupplier silenceNs,
+            final BooleanSupplier isViewCurrent,
+            final Runnable probe) {
         this.isConnected = isConnected;
         this.silenceNs = silenceNs;
         this.isViewCurrent = isViewCurrent;

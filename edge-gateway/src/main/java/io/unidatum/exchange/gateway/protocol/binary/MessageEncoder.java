@@ -149,7 +149,8 @@ final class MessageEncoder {
     }
 
     int order(final OrderView view, final long sequence) {
-        order.wrapAndApplyHeader(buffer, MESSAGE, header).sequence(sequence)
+        order.wrapAndApplyHeader(buffer, MESSAGE, header)
+                .sequence(sequence)
                 .time(view.updatedTime())
                 .orderId(view.orderId())
                 .acceptedTime(view.acceptedTime())

@@ -1,10 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.gateway.core.view.ReadModel;
-import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -13,13 +8,18 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
+import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.protocol.binary.EventBatch.AccountFrames;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
@@ -251,7 +251,8 @@ final class PrivateEvents implements AccountFeed.Recorder {
                 final long minSequence,
                 final Duration wait,
                 final Function<State, T> query) {
-            return readModel.query(account, minSequence, wait, view -> query.apply(new State(readModel, view, account)));
+            return readModel.query(
+                    account, minSequence, wait, view -> query.apply(new State(readModel, view, account)));
         }
 
         long sequence() {

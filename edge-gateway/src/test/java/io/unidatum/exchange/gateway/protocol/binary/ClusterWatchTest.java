@@ -13,10 +13,8 @@ class ClusterWatchTest {
     private boolean isViewCurrent = true;
     private int probes;
 
-    private final ClusterWatch watch = new ClusterWatch(
-            () -> true, () -> nowNs - answeredNs,
-            () -> isViewCurrent,
-            () -> probes++);
+    private final ClusterWatch watch =
+            new ClusterWatch(() -> true, () -> nowNs - answeredNs, () -> isViewCurrent, () -> probes++);
 
     @Test
     void shouldBeStaleWithinTwoIntervalsOfTheLastAnswerAndRecoverWithTheNext() {
