@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 
 /**
- * Checks that gateways return to the leader's live frames after a fault. The next fault then forces another switch to
- * replays and back, and the checks of gateways and subscribers show that no switch lost or repeated an event.
+ * Checks that gateways return to the leader's live frames after a fault. The next fault then meets gateways whose
+ * replays are suspended, and the checks of gateways and subscribers show that no switch lost or repeated an event.
  */
 public final class LiveJudge {
     private final RunningExchange exchange;
