@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What WebSocket clients are told by a gateway that has lost the cluster. */
+/** Tests the notices that a gateway sends to WebSocket clients after it has lost the cluster. */
 class CutOffWebSocketTest {
     private static final long ACCOUNT = 1_001;
     private static final String LOGOUT = "{\"type\":\"logout\"}";

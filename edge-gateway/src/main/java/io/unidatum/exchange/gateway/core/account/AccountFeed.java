@@ -45,7 +45,7 @@ public class AccountFeed implements ExchangeViewListener {
      */
     private final Long2ObjectHashMap<AccountListener[]> followers = new Long2ObjectHashMap<>();
 
-    /** Spares every event the lock while nobody is subscribed, as at a gateway that serves only the binary port. */
+    /** Lets events skip the lock while there are no followers, as on a gateway that serves only the binary port. */
     private volatile boolean hasFollowers;
 
     private Recorder recorder;

@@ -21,7 +21,7 @@ public record Alias(Key key, long givenNs, OrderRef order) {
         LIST
     }
 
-    /** What a client looks an alias up by. */
+    /** The look-up key of an alias. */
     public record Key(long account, Kind kind, String name) {}
 
     Alias naming(final OrderRef named) {

@@ -108,7 +108,7 @@ public final class MarketHub {
                 listeners.get(i).on(market, message);
             }
         } catch (final RuntimeException ex) {
-            // A book changes before anyone hears of it. No later snapshot would make up for the rest of the batch.
+            // The book is updated before its listeners run. Continue, because no snapshot would repair a lost batch.
             LOGGER.error("event=market_message_failed instrument={}", market.instrumentId(), ex);
         }
     }

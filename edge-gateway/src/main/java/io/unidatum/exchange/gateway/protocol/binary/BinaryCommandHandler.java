@@ -104,7 +104,7 @@ final class BinaryCommandHandler {
         session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
     }
 
-    /** Outcomes come in runs of one account, so the read model is told only of each run's highest sequence. */
+    /** Coalesces an account's consecutive outcomes, and passes only their highest sequence to the read model. */
     private void promise(final long account, final long sequence) {
         if (account != promisedAccount) {
             publishPromise();

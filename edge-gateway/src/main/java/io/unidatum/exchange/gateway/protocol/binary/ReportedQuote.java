@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** What must be kept of a mass quote until its outcome, if the client has asked for the result of each level. */
+/** The levels of a mass quote that requests per-level results, retained until its outcome arrives. */
 record ReportedQuote(int instrumentId, List<QuoteRequest.Level> levels) {
     /** Finds such quotes among commands, and allocates only for them. Not thread safe. */
     static final class Reader {

@@ -25,7 +25,7 @@ final class MarketSubscription implements MarketFollower {
     private long lastUpdate;
     private long lastTradeId;
 
-    /** What a book update's entries depend on. The changes of one depth are the same objects for all subscribers. */
+    /** The cache key of a book update's entries. Subscribers of the same depth share their change objects. */
     private record BookKey(SideChange change, boolean hasBids, boolean hasAsks, long previousUpdate) {}
 
     private record TradesKey(int instrumentId, long firstId, long lastId) {}

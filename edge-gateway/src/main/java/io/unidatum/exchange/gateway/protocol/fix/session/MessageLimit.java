@@ -19,7 +19,7 @@ final class MessageLimit {
     private int excessLeft = PER_SECOND;
     private boolean isExceeded;
 
-    /** What to do with a message. */
+    /** The result of checking a message against the limit. */
     enum Verdict {
         PROCESS,
         /** Count its sequence number, but reject it if it is a new request. */
