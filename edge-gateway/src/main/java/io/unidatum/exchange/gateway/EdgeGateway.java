@@ -292,7 +292,6 @@ public final class EdgeGateway implements AutoCloseable {
                         views.feed(),
                         new MissedFills(views.history(), views.instruments()),
                         () -> client.status().connected(),
-                        () -> client.status().lastAnswerAgeNs(),
                         trading.keys(),
                         trading.testAccounts(),
                         trading.sender(),

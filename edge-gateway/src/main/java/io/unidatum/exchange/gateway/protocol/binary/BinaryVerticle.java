@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -87,7 +86,6 @@ public final class BinaryVerticle extends VerticleBase {
             AccountFeed feed,
             MissedFills missedFills,
             BooleanSupplier hasCluster,
-            LongSupplier clusterSilenceNs,
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
@@ -120,7 +118,7 @@ public final class BinaryVerticle extends VerticleBase {
         final ReadModel readModel = parts.core().readModel();
         this.streams = new EventStreams(this, parts, settings.replayBytes);
         this.cluster = new ClusterWatch(
-                parts.hasCluster(), parts.clusterSilenceNs(), () -> isCurrent(readModel), readModel::journalEnd);
+                parts.hasCluster(), parts.sender()::silenceNs, () -> isCurrent(readModel), readModel::journalEnd);
         this.queries = new BinaryQueries(this, parts.core());
         this.maxOrdersPerSecond = maxOrdersPerSecond;
         // Leave half of the window to the other protocols, so that market makers cannot starve them.
