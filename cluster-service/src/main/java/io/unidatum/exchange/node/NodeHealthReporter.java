@@ -171,7 +171,8 @@ final class NodeHealthReporter {
                 disk.snapshotRoom(),
                 retention.orderEntrySuspended(),
                 Objects.toString(damaged, null),
-                damaged != null);
+                damaged != null,
+                disk.snapshotMismatches());
     }
 
     private record Reading(ServiceFacts facts, long nanoTime) {}

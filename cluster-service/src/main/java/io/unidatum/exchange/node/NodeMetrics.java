@@ -82,6 +82,10 @@ final class NodeMetrics {
                         node -> node.snapshot().snapshotAgeSeconds())
                 .gauge("exchange_node_snapshots_kept", "Snapshots that the node could start from", node -> node.disk()
                         .snapshotsKept())
+                .gauge(
+                        "exchange_node_snapshot_mismatches",
+                        "Other nodes whose snapshot differs from this node's at the same position",
+                        node -> node.disk().snapshotMismatches())
                 .gauge("exchange_node_floor_sequence", "Last event that no consumer needs", node -> node.disk()
                         .floorSequence())
                 .gauge("exchange_node_floor_position", "Journal position after that event", node -> node.disk()

@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The agent that keeps a node's disk usage bounded. It trims the log, the journal and old snapshots, reports low disk
- * space to the cluster, and scans for damaged files. On the leader it also requests snapshots when they are due.
+ * space to the cluster, scans for damaged files, and compares its snapshots with those of the other members. On the
+ * leader it also requests snapshots when they are due.
  *
  * <p>It never runs on the service's thread. A failed step is retried in the next round.
  */
@@ -63,6 +64,7 @@ public final class Housekeeping implements Agent {
     private final DiskWatch diskWatch;
     private final SpaceReport report;
     private final PeerHealth peers;
+    private final SnapshotComparison comparison;
     private final Scrubber scrubber;
     private Aeron aeron;
     private AeronArchive archive;
@@ -97,6 +99,7 @@ public final class Housekeeping implements Agent {
         diskUse = new DiskUse(List.of(self.archiveDir(), self.clusterDir()));
         diskWatch = new DiskWatch(ctx.diskLimitBytes, (long) RESERVED_SEGMENTS * segmentLength);
         peers = new PeerHealth(self);
+        comparison = new SnapshotComparison(self.members().size() - 1, peers::query);
         scrubber = new Scrubber(self.archiveDir(), ctx.scrubPauseNs);
         report = ctx.key == null ? null : new SpaceReport(self, ctx.key);
     }
@@ -151,10 +154,11 @@ public final class Housekeeping implements Agent {
         List<RecordingExtent> recordings = trimmer.list();
         // During an election or a replay, the node may still need any of its data.
         final boolean isTakingPart = facts.electionClosed() && facts.journalLive();
-        if (isTakingPart && trimmer.trim(snapshots, facts.retention().floorPosition())) {
-            recordings = trimmer.list();
-        }
         if (isTakingPart) {
+            comparison.update(facts.snapshots().logPosition(), facts.snapshots().stateHash());
+            if (mayTrim() && trimmer.trim(snapshots, facts.retention().floorPosition())) {
+                recordings = trimmer.list();
+            }
             scrub(recordings);
         }
         measure(recordings);
@@ -170,7 +174,8 @@ public final class Housekeeping implements Agent {
                 diskWatch.limitBytes(),
                 diskWatch.isScarce(),
                 hasSnapshotRoom(newest),
-                scrubber.damaged()));
+                scrubber.damaged(),
+                comparison.mismatches()));
         if (isTakingPart) {
             isInactive = false;
             try {
@@ -182,6 +187,14 @@ public final class Housekeeping implements Agent {
         } else {
             checkIfLeftBehind(log);
         }
+    }
+
+    /**
+     * While snapshots differ, only the older snapshots and the log can show which one is right. They are kept unless
+     * the disk is nearly full, because a full disk would stop the sound members too.
+     */
+    private boolean mayTrim() {
+        return comparison.mismatches() == 0 || diskWatch.isScarce();
     }
 
     private void publish(final HousekeepingFacts facts) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
  * @param journalStart the byte position at which this node's journal begins.
  * @param diskLimitBytes the maximum size of the node's files.
  * @param damagedFile a file known to be damaged, or null.
+ * @param snapshotMismatches the number of members whose snapshot differs from this node's at the same position.
  */
 public record HousekeepingFacts(
         int snapshots,
@@ -20,9 +21,10 @@ public record HousekeepingFacts(
         long diskLimitBytes,
         boolean scarce,
         boolean snapshotRoom,
-        Path damagedFile) {
+        Path damagedFile,
+        int snapshotMismatches) {
     /** The value before the first round. */
-    public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true, null);
+    public static final HousekeepingFacts NONE = new HousekeepingFacts(0, 0, 0, 0, 0, 0, false, true, null, 0);
 
     HousekeepingFacts withDamagedFile(final Path file) {
         return new HousekeepingFacts(
@@ -34,6 +36,7 @@ public record HousekeepingFacts(
                 diskLimitBytes,
                 scarce,
                 snapshotRoom,
-                file);
+                file,
+                snapshotMismatches);
     }
 }

@@ -59,7 +59,8 @@ final class PeerHealth {
         return sound > 0 && sound == self.members().size() - 1;
     }
 
-    private List<NodeHealth> query() {
+    /** The health of the other members that respond. */
+    List<NodeHealth> query() {
         final List<NodeHealth> responses = new ArrayList<>();
         for (final MemberEndpoints member : self.members()) {
             if (member.memberId() != self.memberId()) {

@@ -108,7 +108,8 @@ public final class ExchangeService implements BackgroundSnapshotService {
             lookahead = new LogLookahead(machine);
             timer = new DeadlineTimer(cluster, machine::nextDeadline);
             if (snapshotImage != null) {
-                SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
+                final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
+                ctx.snapshots().tracker().onLoaded(cluster.logPosition(), machine.lastSequence(), hash);
             }
             LOGGER.info(
                     "state restored: snapshot={} sequence={} chainHash={}",

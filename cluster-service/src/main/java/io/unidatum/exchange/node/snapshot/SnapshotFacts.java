@@ -8,7 +8,7 @@ package io.unidatum.exchange.node.snapshot;
  * @param nanoTime the monotonic time of the last snapshot, or of start-up, so that the age also reveals a node that
  *     never takes one.
  * @param pauseNs the time for which the last snapshot suspended the log.
- * @param logPosition the position of the last snapshot.
+ * @param logPosition the position of the last snapshot, which may be the one that the node started from.
  * @param stateHash the hash of the whole state at that position.
  */
 public record SnapshotFacts(

@@ -47,6 +47,13 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
         onSnapshotEntered();
     }
 
+    /** Notes the snapshot that the node has started from, so that a restart does not hide it from comparison. */
+    public synchronized void onLoaded(final long position, final long lastSequence, final long hash) {
+        logPosition = position;
+        sequence = lastSequence;
+        stateHash = hash;
+    }
+
     public synchronized SnapshotFacts facts() {
         final boolean inProgress = current != null || recorded > entered;
         return new SnapshotFacts(

@@ -66,7 +66,10 @@ public record NodeHealth(
             long egressBackPressured,
             long clockSkewMs) {}
 
-    /** Snapshots since the node's start. Position, sequence and hash describe the latest, and may be null. */
+    /**
+     * Snapshots since the node's start. Position, sequence and hash describe the latest that it has written or loaded,
+     * and may be null.
+     */
     public record Snapshot(
             Long snapshots,
             double snapshotPauseMs,
@@ -91,7 +94,8 @@ public record NodeHealth(
             Boolean snapshotRoom,
             boolean orderEntrySuspended,
             String damagedFile,
-            boolean damaged) {
+            boolean damaged,
+            int snapshotMismatches) {
         /**
          * Whether the node lacks disk space for a snapshot. Returns false for older builds, which do not report this.
          */

@@ -29,7 +29,7 @@ class HealthJsonTest {
              "snapshotHash":"0b","encodingVersion":9,"knownEncodingVersion":10,"snapshotAgeMs":25,"snapshotsKept":26,
              "floorSequence":27,"floorPosition":28,"journalStart":29,"logStart":30,"diskUsedBytes":31,
              "diskLimitBytes":32,"diskScarce":true,"snapshotRoom":false,"orderEntrySuspended":true,
-             "damagedFile":"0.rec","damaged":true,"factsAgeMs":33,"restoredSequence":34}""";
+             "damagedFile":"0.rec","damaged":true,"snapshotMismatches":2,"factsAgeMs":33,"restoredSequence":34}""";
 
     private static final String LEDGER = """
             {"status":"DEGRADED","message":"waits","role":"ACTIVE","token":1,"sequence":2,"receivedSequence":5,"lag":3,
