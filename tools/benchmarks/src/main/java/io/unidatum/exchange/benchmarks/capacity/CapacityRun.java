@@ -64,20 +64,18 @@ final class CapacityRun {
         }
         Heaps.measure(exchange, results);
 
-        undisturbed(
-                "cancel_all",
-                () -> results.time("cancel_command", () -> exchange.run(0, "admin", "mass-cancel", "all")));
+        undisturbed("cancel_all", this::cancelAll);
         expectOpenOrders("at the end", 0);
         results.check("every WebSocket shows the empty book", audience.awaitEmptyBooks());
         undisturbed("reconcile_again", this::reconcile);
     }
 
     /**
-     * Switches to the encoding version that supports capacity limits, and sets them. The initial data was loaded under
-     * an older version, which does not require signed commands.
+     * Switches to the latest encoding version, and sets the capacity limits. The initial data was loaded under an older
+     * version, which does not require signed commands.
      */
     private void upgrade() {
-        exchange.run(0, "admin", "encoding-version", Integer.toString(EncodingVersions.CAPACITY));
+        exchange.run(0, "admin", "encoding-version", Integer.toString(EncodingVersions.LAST));
         operator.expectProofs();
         gateway.expectProofs();
         final List<String> command = new ArrayList<>(List.of("admin", "capacity", "--reason=capacity drill"));
@@ -93,6 +91,15 @@ final class CapacityRun {
             System.out.println(exchange.run(0, "admin", "snapshot"));
             results.figure("snapshot_pause", probe.longestPauseMs(), "ms");
             results.check("every order succeeds during the snapshot", probe.errors());
+        }
+    }
+
+    /** Cancels all orders, and measures how long that delays an order in a market that has none to cancel. */
+    private void cancelAll() throws Exception {
+        try (Probe probe = new Probe(exchange)) {
+            results.time("cancel_command", () -> System.out.println(exchange.run(0, "admin", "mass-cancel", "all")));
+            observer.awaitReaders();
+            results.figure("cancel_pause", probe.longestPauseMs(), "ms");
         }
     }
 
