@@ -19,11 +19,10 @@ import org.agrona.IoUtil;
 import org.agrona.UnsafeApi;
 
 /**
- * Simulated disk operations on real files. They can stall or report a full disk, notify the {@link PageCache} of writes
- * and flushes, and track open files so that these can be closed when a process is killed.
+ * Simulated disk operations on real files. They can be slow, stall or report a full disk, notify the {@link PageCache}
+ * of writes and flushes, and track open files so that these can be closed when a process is killed.
  */
 public final class Disks {
-    private static final long FLUSH_NS = 300_000;
     private static final long PATH_OFFSET = UnsafeApi.objectFieldOffset(RandomAccessFile.class, "path");
 
     private Disks() {}
@@ -142,9 +141,19 @@ public final class Disks {
     private static void flush(final CachedFile cached) throws IOException {
         final long covered = cached == null ? 0 : cached.beginFlush();
         World.host().machine.flushes++;
-        World.get().scheduler.sleep(FLUSH_NS);
+        awaitFlush(World.host().machine);
         if (cached != null) {
             cached.endFlush(covered);
+        }
+    }
+
+    private static void awaitFlush(final Machine machine) {
+        final Scheduler scheduler = World.get().scheduler;
+        final long beginNs = scheduler.nowNs();
+        scheduler.sleep(Machine.QUICK_FLUSH_NS);
+        while (machine.flushNs > Machine.QUICK_FLUSH_NS && scheduler.nowNs() - beginNs < machine.flushNs) {
+            final long flushNs = machine.flushNs;
+            scheduler.await(() -> machine.flushNs != flushNs, flushNs - (scheduler.nowNs() - beginNs));
         }
     }
 

@@ -32,6 +32,9 @@ public final class Host {
     long pausedUntilNs;
     long droppedMessages;
 
+    /** Whether the service is repeating the frame of a {@link SlowEntry}. */
+    boolean isRepeatingFrame;
+
     private final World world;
     private boolean isAlive = true;
 

@@ -7,6 +7,9 @@ public final class Machine {
     /** The default free disk space. */
     public static final long AMPLE_BYTES = 1L << 40;
 
+    /** The time that a flush takes on a healthy disk. */
+    public static final long QUICK_FLUSH_NS = 300_000;
+
     public final String name;
     public final PageCache pageCache = new PageCache();
 
@@ -21,6 +24,9 @@ public final class Machine {
 
     /** The scheduler time until which file writes block. */
     public long diskHangsUntilNs;
+
+    /** The time that a flush takes. A change also applies to the flushes in progress. */
+    public long flushNs = QUICK_FLUSH_NS;
 
     /** The number of flushes that have been started on this machine's disk. */
     public long flushes;

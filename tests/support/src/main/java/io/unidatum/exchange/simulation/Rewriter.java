@@ -21,8 +21,15 @@ import net.bytebuddy.jar.asm.Type;
 public final class Rewriter extends ClassLoader {
     private static final String HERE = "io/unidatum/exchange/simulation/";
     private static final List<String> SIMULATED = List.of("io.unidatum.", "io.aeron.", "org.agrona.");
-    private static final List<String> STAND_INS =
-            List.of("Clocks", "Threads", "Disks", "Sockets", "Sockets$Selectors", "Surroundings", "ConsensusMessages");
+    private static final List<String> STAND_INS = List.of(
+            "Clocks",
+            "Threads",
+            "Disks",
+            "Sockets",
+            "Sockets$Selectors",
+            "Surroundings",
+            "ConsensusMessages",
+            "SlowEntry");
     private static final Set<String> DUTY_CYCLES =
             Set.of("org/agrona/concurrent/AgentRunner.doWork", "io/unidatum/exchange/runtime/duty/DriverLoop.cycle");
 

@@ -19,6 +19,7 @@ public final class World {
     public final Scheduler scheduler;
     public final Network network;
     public final ConsensusMessages messages = new ConsensusMessages();
+    public final SlowEntry slowEntry = new SlowEntry();
 
     /**
      * The methods that are disabled in this run. The {@link Rewriter} makes each return a constant instead of running

@@ -8,9 +8,12 @@ import io.aeron.security.CredentialsSupplier;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.engine.Reference.Request;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.protocol.SessionChallenge;
 import io.unidatum.exchange.runtime.duty.DriverLoop;
 import io.unidatum.exchange.runtime.time.ProcessClock;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.ClusterTimeDecoder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -73,6 +76,12 @@ final class Client {
 
     private static void onError(final Throwable error) {
         LOGGER.info("client: {}", error.getMessage());
+    }
+
+    private static boolean isProgressNotice(final DirectBuffer buffer, final int offset) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        return header.templateId() == ClusterTimeDecoder.TEMPLATE_ID
+                && ProgressNotice.matches(new ClusterTimeDecoder().wrapAndApplyHeader(buffer, offset, header));
     }
 
     private int doWork() {
@@ -175,6 +184,9 @@ final class Client {
                 final int offset,
                 final int length,
                 final Header header) {
+            if (isProgressNotice(buffer, offset)) {
+                return;
+            }
             final byte[] response = new byte[length];
             buffer.getBytes(offset, response);
             final ByteBuffer command = checker.reference.commandOf(response);

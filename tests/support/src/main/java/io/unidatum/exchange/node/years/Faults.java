@@ -61,14 +61,13 @@ final class Faults {
             case 0 -> kill(node, 5_000);
             case 1 -> nodes.forEach(each -> kill(each, 2_000));
             case 2 -> node.stop(lasting("is stopped", node, 3_000));
-            case 3 -> node.pause(lasting("is paused", node, 15_000));
+            case 3 -> pause(node, 15_000);
             case 4 -> isolate(node, 6_000);
             case 5 -> cutOneLink(node);
             case 6 -> degradeNetwork();
             case 7 -> stepClock(node);
             case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
-            case 9 ->
-                node.machine.diskHangsUntilNs = world.scheduler.nowNs() + lasting("waits for its disk", node, 8_000);
+            case 9 -> cluster.hangDisk(node, TimeUnit.NANOSECONDS.toMillis(duration(8_000)));
             case 10, 11 -> breakOffElections();
             default -> passIsolationOn();
         }
@@ -77,6 +76,12 @@ final class Faults {
     private void kill(final SimulatedNode node, final int maxMs) {
         node.kill();
         node.start(lasting("is killed", node, maxMs));
+    }
+
+    private void pause(final SimulatedNode node, final int maxMs) {
+        final long durationNs = lasting("is paused", node, maxMs);
+        cluster.exits.onBlocked(node, durationNs);
+        node.pause(durationNs);
     }
 
     /** Partitions a node from its peers but not from clients, so that a leader's log grows an unreplicated tail. */
@@ -120,9 +125,11 @@ final class Faults {
         final long freeBytes = random.nextBoolean() ? 0 : LOW_BYTES;
         for (final SimulatedNode node : victims) {
             node.machine.freeBytes = freeBytes;
-            world.scheduler.after(
-                    lasting("has " + freeBytes + " bytes free", node, 10_000),
-                    () -> node.machine.freeBytes = Machine.AMPLE_BYTES);
+            final long durationNs = lasting("has " + freeBytes + " bytes free", node, 10_000);
+            if (freeBytes == 0) {
+                cluster.exits.onFullDisk(node, durationNs);
+            }
+            world.scheduler.after(durationNs, () -> node.machine.freeBytes = Machine.AMPLE_BYTES);
         }
     }
 
@@ -166,7 +173,7 @@ final class Faults {
     private void takeAway(final SimulatedNode node) {
         switch (random.nextInt(4)) {
             case 0 -> kill(node, 2_000);
-            case 1 -> node.pause(lasting("is paused", node, 3_000));
+            case 1 -> pause(node, 3_000);
             default -> isolate(node, 4_000);
         }
     }
@@ -190,9 +197,15 @@ final class Faults {
 
     /** Picks a random duration for a fault and logs the fault. */
     private long lasting(final String what, final int maxMs) {
+        final long durationNs = duration(maxMs);
+        cluster.onFault(what + " for " + TimeUnit.NANOSECONDS.toMillis(durationNs) + " ms");
+        return durationNs;
+    }
+
+    /** Picks a random duration in ns for a fault that begins now, and makes {@link #strike} wait for its end. */
+    private long duration(final int maxMs) {
         final long durationNs = TimeUnit.MILLISECONDS.toNanos(10) + upTo(maxMs);
         healedNs = Math.max(healedNs, world.scheduler.nowNs() + durationNs);
-        cluster.onFault(what + " for " + TimeUnit.NANOSECONDS.toMillis(durationNs) + " ms");
         return durationNs;
     }
 

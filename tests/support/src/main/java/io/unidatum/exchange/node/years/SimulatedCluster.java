@@ -52,6 +52,8 @@ final class SimulatedCluster {
     final Machine clientMachine = new Machine("client");
     final RaftInvariants invariants = new RaftInvariants(this);
     final HistoryChecker checker = new HistoryChecker(invariants::onExecuted);
+    final Sickness sickness = new Sickness(this);
+    final Exits exits = new Exits(this);
     final Random random;
     final World world;
 
@@ -170,7 +172,9 @@ final class SimulatedCluster {
 
     void hangDisk(final SimulatedNode node, final long durationMs) {
         onFault(node + " waits for its disk for " + durationMs + " ms");
-        node.machine.diskHangsUntilNs = world.scheduler.nowNs() + TimeUnit.MILLISECONDS.toNanos(durationMs);
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(durationMs);
+        node.machine.diskHangsUntilNs = world.scheduler.nowNs() + durationNs;
+        exits.onBlocked(node, durationNs);
     }
 
     /** Deletes a node's data, and starts it again after a time. */
@@ -208,6 +212,24 @@ final class SimulatedCluster {
 
     void sleep(final long durationMs) {
         within(durationMs, () -> false);
+    }
+
+    /**
+     * Stops trading, sends one more command and waits until all are answered. Unlike {@link #awaitHealthy()}, this
+     * needs only a majority, so it checks progress while a fault lasts.
+     *
+     * @return the time taken in ms.
+     * @throws AssertionError if the time runs out.
+     */
+    long awaitCommit(final long timeoutMs) {
+        final long beginNs = world.scheduler.nowNs();
+        isTrading = false;
+        send(1);
+        if (!within(timeoutMs, this::isAllAnswered)) {
+            throw new AssertionError(
+                    "no progress: commands are unanswered after " + timeoutMs + " ms; elections: " + electionStates());
+        }
+        return TimeUnit.NANOSECONDS.toMillis(world.scheduler.nowNs() - beginNs);
     }
 
     /** Stops trading, and waits for the cluster to recover by itself. */
