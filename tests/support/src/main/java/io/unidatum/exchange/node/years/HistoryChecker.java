@@ -173,6 +173,7 @@ final class HistoryChecker {
                         reference.onNewTerm(cluster.time());
                     }
                 }
+                case "onTakeSnapshot" -> report("a node stops for a snapshot, unlike those in production");
                 default -> {}
             }
         }
