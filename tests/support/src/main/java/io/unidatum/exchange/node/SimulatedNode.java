@@ -10,7 +10,7 @@ import io.unidatum.exchange.simulation.World;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.IoUtil;
@@ -25,7 +25,7 @@ public final class SimulatedNode {
     private final Supplier<ExchangeNodeContext> settings;
     private final ExchangeNodeContext first;
     private final UnaryOperator<ClusteredService> witness;
-    private final Consumer<Throwable> onFailure;
+    private final BiConsumer<SimulatedNode, Throwable> onFailure;
     private Host host;
     private ExchangeNode node;
 
@@ -33,13 +33,13 @@ public final class SimulatedNode {
      * Creates a node without starting it.
      *
      * @param witness wraps the service on each start.
-     * @param onFailure receives the cause when the node's process fails.
+     * @param onFailure receives this node and the cause when its process fails.
      */
     public SimulatedNode(
             final World world,
             final Supplier<ExchangeNodeContext> settings,
             final UnaryOperator<ClusteredService> witness,
-            final Consumer<Throwable> onFailure) {
+            final BiConsumer<SimulatedNode, Throwable> onFailure) {
         this.world = world;
         this.settings = settings;
         this.witness = witness;
@@ -141,9 +141,9 @@ public final class SimulatedNode {
             if (failure == null) {
                 return;
             }
-            onFailure.accept(failure);
+            onFailure.accept(this, failure);
         } catch (final NodeStartException | InterruptedException ex) {
-            onFailure.accept(ex);
+            onFailure.accept(this, ex);
         }
         self.kill();
         start(RESTART_NS);

@@ -140,7 +140,7 @@ public final class ConsensusDrill {
         } else {
             System.out.println(trial + " hash " + outcome.get("hash") + " ok");
             if (outcome.containsKey("node_exits") || outcome.containsKey("nodes_left_behind")) {
-                System.out.println("  a node exited or was left behind, and recovered: " + log);
+                System.out.println("  a fault made a node exit or left it behind, and it recovered: " + log);
             } else {
                 Files.delete(log);
             }

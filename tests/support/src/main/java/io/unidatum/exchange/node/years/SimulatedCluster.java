@@ -267,8 +267,7 @@ final class SimulatedCluster {
     private void open() {
         logTermLength = shape.isSmall() ? SMALL_TERM_LENGTH : new ExchangeNodeContext().logTermLength;
         for (final MemberEndpoints member : members) {
-            nodes.add(
-                    new SimulatedNode(world, () -> settings(member.memberId()), checker::witness, this::onNodeFailed));
+            nodes.add(new SimulatedNode(world, () -> settings(member.memberId()), checker::witness, exits::onExit));
         }
         if (shape.hasPowerCuts()) {
             nodes.forEach(node -> node.machine.pageCache.track(node.dataDir()));
@@ -356,10 +355,6 @@ final class SimulatedCluster {
                 invariants.check();
             }
         }
-    }
-
-    private void onNodeFailed(final Throwable cause) {
-        count("node_exits");
     }
 
     private void onLog(final Machine machine, final String line) {
