@@ -18,6 +18,9 @@ import org.agrona.IoUtil;
 /** A real node on a simulated machine, with a service manager that starts it again when it has failed. */
 public final class SimulatedNode {
     private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SNAPSHOT_PERIOD_MS = 1_500;
+    private static final long SNAPSHOT_HELD_MS = 1_200;
+    private static final long SNAPSHOT_STAGGER_MS = 400;
 
     public final Machine machine;
 
@@ -109,6 +112,10 @@ public final class SimulatedNode {
         return isRunning() && node.facts().role() == Cluster.Role.LEADER;
     }
 
+    public boolean isWritingSnapshot() {
+        return isRunning() && node.facts().snapshots().inProgress();
+    }
+
     public String electionState() {
         return isRunning() ? node.electionState() : "DOWN";
     }
@@ -131,9 +138,19 @@ public final class SimulatedNode {
         return node != null && host.isAlive();
     }
 
+    /**
+     * A simulated state is so small that its snapshot would end before any fault could meet it. Snapshots may therefore
+     * end only in a short part of each period, which differs from member to member.
+     */
+    private boolean isSnapshotHeld() {
+        final long nowMs = TimeUnit.NANOSECONDS.toMillis(world.scheduler.nowNs());
+        return (nowMs + first.memberId * SNAPSHOT_STAGGER_MS) % SNAPSHOT_PERIOD_MS < SNAPSHOT_HELD_MS;
+    }
+
     private void live() {
         final Host self = host;
         final ExchangeNodeContext ctx = settings.get();
+        ctx.isSnapshotHeld = this::isSnapshotHeld;
         ctx.service = context -> witness.apply(new ExchangeService(context));
         try (ExchangeNode launched = ExchangeNode.launch(ctx)) {
             node = launched;

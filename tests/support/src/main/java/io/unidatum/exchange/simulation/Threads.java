@@ -150,6 +150,13 @@ public final class Threads {
         return CompletableFuture.supplyAsync(task, delayedExecutor(0, TimeUnit.NANOSECONDS, executor));
     }
 
+    @Replaces(CompletableFuture.class)
+    public static <T> CompletableFuture<T> completeOnTimeout(
+            final CompletableFuture<T> future, final T value, final long timeout, final TimeUnit unit) {
+        start(World.host(), new Thread(() -> future.complete(value)), unit.toNanos(timeout));
+        return future;
+    }
+
     static void start(final Host host, final Thread thread, final long delayNs) {
         scheduler().spawn(host, thread, delayNs, () -> {
             try {
