@@ -2,6 +2,7 @@ package io.unidatum.exchange.node.years;
 
 import io.unidatum.exchange.node.SimulatedNode;
 import io.unidatum.exchange.simulation.Machine;
+import io.unidatum.exchange.simulation.Obstacle;
 import io.unidatum.exchange.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ final class Faults {
     }
 
     private void one(final SimulatedNode node) {
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(16)) {
             case 0 -> kill(node, 5_000);
             case 1 -> nodes.forEach(each -> kill(each, 2_000));
             case 2 -> node.stop(lasting("is stopped", node, 3_000));
@@ -69,6 +70,8 @@ final class Faults {
             case 8 -> fillDisks(random.nextBoolean() ? nodes : List.of(node));
             case 9 -> cluster.hangDisk(node, TimeUnit.NANOSECONDS.toMillis(duration(8_000)));
             case 10, 11 -> breakOffElections();
+            case 12 -> slowFlushes(random.nextBoolean() ? nodes : List.of(node));
+            case 13 -> liftWithin(cluster.sickness.stallFlushes(List.of(node)), 8_000);
             default -> passIsolationOn();
         }
     }
@@ -131,6 +134,14 @@ final class Faults {
             }
             world.scheduler.after(durationNs, () -> node.machine.freeBytes = Machine.AMPLE_BYTES);
         }
+    }
+
+    private void slowFlushes(final List<SimulatedNode> victims) {
+        liftWithin(cluster.sickness.slowFlushes(victims, random.nextInt(20, 300)), 10_000);
+    }
+
+    private void liftWithin(final Obstacle fault, final int maxMs) {
+        world.scheduler.after(duration(maxMs), fault::lift);
     }
 
     /** Disables the leader, and then repeatedly disables the first node to reach a random election state. */

@@ -19,11 +19,25 @@ import java.util.stream.Stream;
 /**
  * One run of the random search: a few episodes of overlapping faults, after each of which the cluster must recover by
  * itself. Faults begin and end at election states rather than at times, since the dangerous moments last milliseconds.
+ * In one episode of each run, the cluster must also commit while its disks or its log are slow.
  */
 final class Search {
     private static final int EPISODES = 6;
     private static final int UDP_PORTS = 6;
     private static final long ELECTION_MS = 2_500;
+
+    /** The time in which a majority that can flush must elect a leader and commit. */
+    private static final long PROGRESS_MS = 30_000;
+
+    private static final int MIN_FLUSH_MS = 20;
+    private static final int MAX_FLUSH_MS = 300;
+
+    /** Longer than a node waits for an election that shows no progress. */
+    private static final long LONG_ENTRY_MS = 35_000;
+
+    /** Enough commands to make a snapshot of a small log due. */
+    private static final int SNAPSHOT_COMMANDS = 250;
+
     private static final List<ConsensusMessage.Type> TYPES = List.of(ConsensusMessage.Type.values());
     private static final List<String> LEADER_STATES = List.of("LEADER_", "LEADER_REPLAY", "LEADER_READY");
     private static final List<String> STATES = List.of(
@@ -67,6 +81,12 @@ final class Search {
             }
             live(any(episodes));
         }
+        if (cluster.takesSnapshots()) {
+            live(this::interruptSnapshot);
+        }
+        final List<Runnable> sicknesses = List.of(
+                this::electWithSlowDisks, this::electWithSlowDisks, this::sickenMinority, this::replaySlowEntry);
+        live(any(sicknesses));
         cluster.compareWithModel();
         // Damage files last. The damage may go undetected, so the affected nodes count as faulty for the rest of the
         // run.
@@ -88,6 +108,7 @@ final class Search {
             cluster.sleep(200);
         }
         links.heal();
+        cluster.sickness.heal();
         cluster.send(1);
         cluster.awaitHealthy();
     }
@@ -214,6 +235,57 @@ final class Search {
         cluster.sleep(random.nextLong(ELECTION_MS));
     }
 
+    /** Disables a node while it writes a snapshot. */
+    private void interruptSnapshot() {
+        final SimulatedNode node = any(nodes);
+        cluster.send(SNAPSHOT_COMMANDS);
+        if (cluster.within(2 * ELECTION_MS, node::isWritingSnapshot)) {
+            cluster.count("interrupted_snapshots");
+        }
+        unseat(node);
+        cluster.sleep(random.nextLong(ELECTION_MS));
+    }
+
+    /** Kills the leader while any number of disks are slow. The others must commit without it. */
+    private void electWithSlowDisks() {
+        for (final SimulatedNode node : some(nodes, 1 + random.nextInt(nodes.size()))) {
+            slowFlushes(List.of(node));
+        }
+        cluster.sleep(upTo(2_000));
+        final SimulatedNode leader = cluster.leader();
+        cluster.onFault(leader + " is killed");
+        leader.kill();
+        cluster.awaitCommit(PROGRESS_MS);
+        leader.start(0);
+    }
+
+    /** Slows or stalls the disks of a minority, which may include the leader. The others must go on committing. */
+    private void sickenMinority() {
+        final List<SimulatedNode> sick = minorityWith(random.nextBoolean() ? cluster.leader() : any(nodes));
+        if (random.nextInt(3) == 0) {
+            slowFlushes(sick);
+        } else {
+            cluster.sickness.stallFlushes(sick);
+        }
+        cluster.awaitCommit(PROGRESS_MS);
+        // Sometimes wait so long that the sick nodes give up and restart.
+        cluster.sleep(upTo(15_000));
+        cluster.awaitCommit(PROGRESS_MS);
+    }
+
+    /** Restarts the leader or all nodes during or after a slow entry, so that they execute it again in an election. */
+    private void replaySlowEntry() {
+        final long entryMs = random.nextBoolean() ? LONG_ENTRY_MS : 1 + upTo(10_000);
+        cluster.sickness.slowEntry(entryMs);
+        cluster.sleep(random.nextLong(entryMs + ELECTION_MS));
+        for (final SimulatedNode node : random.nextBoolean() ? nodes : List.of(cluster.leader())) {
+            cluster.onFault(node + " is killed");
+            node.kill();
+            node.start(nsUpTo(1_500));
+        }
+        cluster.awaitCommit(2 * entryMs + PROGRESS_MS);
+    }
+
     /** Damages a file on each node of a minority, and gives those nodes the chance to outvote the healthy ones. */
     private void damageMinority() {
         final List<SimulatedNode> behind = someFollowers();
@@ -242,7 +314,7 @@ final class Search {
     }
 
     private void unseat(final SimulatedNode node) {
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
             case 0 -> {
                 cluster.onFault(node + " is killed");
                 node.kill();
@@ -258,6 +330,7 @@ final class Search {
             }
             case 3 -> cutPower(node);
             case 4 -> hangDisk(node);
+            case 5 -> stallFlushes(node);
             default -> links.isolate(minorityWith(node));
         }
         cluster.send(upTo(20));
@@ -268,10 +341,11 @@ final class Search {
         final List<SimulatedNode> peers = random.nextBoolean() ? nodes : some(cluster.except(group), 1);
         final List<SimulatedNode> from = isInbound ? peers : group;
         final List<SimulatedNode> to = isInbound ? group : peers;
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(7)) {
             case 0 -> links.impair(to, Set.of(random.nextInt(UDP_PORTS)), random.nextBoolean() ? 1 : 0.3, 0);
             case 1 -> links.impair(to, Set.of(random.nextInt(UDP_PORTS)), 0, upTo(1_500));
             case 2, 3 -> links.hold(from, to, any(TYPES), any(TYPES));
+            case 4 -> slowFlushes(group);
             default -> links.drop(from, to, any(TYPES), any(TYPES));
         };
     }
@@ -286,6 +360,15 @@ final class Search {
 
     private void hangDisk(final SimulatedNode node) {
         cluster.hangDisk(node, random.nextLong(ELECTION_MS));
+    }
+
+    private void stallFlushes(final SimulatedNode node) {
+        final Obstacle stall = cluster.sickness.stallFlushes(List.of(node));
+        cluster.world.scheduler.after(TimeUnit.MILLISECONDS.toNanos(random.nextLong(ELECTION_MS)), stall::lift);
+    }
+
+    private Obstacle slowFlushes(final List<SimulatedNode> group) {
+        return cluster.sickness.slowFlushes(group, random.nextInt(MIN_FLUSH_MS, MAX_FLUSH_MS));
     }
 
     /** Returns the first node in the group to reach one of the states, or a random node of the group on timeout. */

@@ -113,6 +113,11 @@ final class SimulatedCluster {
         return outcome();
     }
 
+    /** Whether snapshots are so frequent that even a short run takes some. */
+    boolean takesSnapshots() {
+        return shape.isSmall();
+    }
+
     /** The number of member failures that the cluster tolerates. */
     int minority() {
         return nodes.size() / 2;
