@@ -64,6 +64,11 @@ public final class FaultDrills implements TaskCatalogue {
                         "DRILLS      number of cuts; default: " + PowerCutDrill.CUTS,
                         "FILE_SYNC_LEVEL  of the nodes; default: 1. With 0 the drill fails")));
         drills.add(drill(
+                "slow-disk",
+                "flushes are slow: a follower's while the leader is killed, then the leader's, then those of all nodes",
+                SlowDiskDrill::run,
+                DrillSettings.lines("DRILLS      repetitions of the three faults; default: " + SlowDiskDrill.ROUNDS)));
+        drills.add(drill(
                 "dead-host",
                 "PostgreSQL, Redis, gateways, a node and the DeCoin node behind a first host that never answers",
                 DeadHostDrill::run,

@@ -84,7 +84,7 @@ class ReleaseDrillTest {
     void shouldSelectPartsAndRefuseUnknownNames() {
         final List<ReleasePart> all = ReleaseDrill.parts("");
 
-        assertThat(ReleaseDrill.select(all, "")).hasSize(8);
+        assertThat(ReleaseDrill.select(all, "")).hasSize(9);
         assertThat(ReleaseDrill.select(all, "upgrade, power-cut,upgrade"))
                 .extracting(ReleasePart::name)
                 .containsExactly("upgrade", "power-cut");

@@ -7,11 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds adjustable delays to the nodes' Raft log, journal and snapshot writes through a preloaded library. The real disk
- * is unaffected. Unlike a frozen disk, the delay blocks only the writing thread, so the node still responds. Requires
- * Linux and a C compiler.
+ * Adds adjustable delays to the nodes' flushes, and to their Raft log, journal and snapshot writes, through a preloaded
+ * library. The real disk is unaffected. Unlike a frozen disk, the delay blocks only the calling thread, so the node
+ * still responds. Requires Linux and a C compiler.
  */
 public final class SlowDisks {
+    /** The time that is added to each write, to each byte written, and to each flush. */
+    record Delays(Duration eachWrite, Duration eachByte, Duration eachFlush) {
+        static final Delays NONE = new Delays(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    }
+
     private final Preload library;
 
     private SlowDisks(final Preload library) {
@@ -25,7 +30,7 @@ public final class SlowDisks {
      */
     public static SlowDisks create(final Path folder) {
         final SlowDisks disks = new SlowDisks(Preload.build(folder, "slow-disk", "SLOW_DISK"));
-        RunningExchange.NODES.forEach(node -> disks.set(node, Duration.ZERO, Duration.ZERO));
+        RunningExchange.NODES.forEach(node -> disks.set(node, Delays.NONE));
         return disks;
     }
 
@@ -39,13 +44,16 @@ public final class SlowDisks {
         RunningExchange.NODES.forEach(node -> exchange.processes().addSettings(node, settings(node)));
     }
 
-    /** Returns the environment variables that apply a node's write delays to a process. */
+    /** Returns the environment variables that apply a node's delays to a process. */
     Map<String, String> settings(final String node) {
         return library.settings(node);
     }
 
-    /** Sets a node's write delays; zero restores normal speed. */
-    void set(final String node, final Duration eachWrite, final Duration eachByte) {
-        library.write(node, eachWrite.toNanos(), eachByte.toNanos());
+    void set(final String node, final Delays delays) {
+        library.write(
+                node,
+                delays.eachWrite().toNanos(),
+                delays.eachByte().toNanos(),
+                delays.eachFlush().toNanos());
     }
 }

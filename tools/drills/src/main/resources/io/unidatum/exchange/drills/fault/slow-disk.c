@@ -1,7 +1,8 @@
 /*
  * The disk of one process, to be slowed down by a drill without touching the machine's: LD_PRELOAD. The file that
- * SLOW_DISK names begins with two numbers of eight bytes: how many nanoseconds a write takes longer, and how many each
- * byte of it. Only writes to a position count, which are those of the archive: log, journal and snapshots.
+ * SLOW_DISK names begins with three numbers of eight bytes: the delays in nanoseconds of each write, of each byte
+ * written, and of each flush. Only writes to a position count, which are those of the archive: log, journal and
+ * snapshots. Flushes of any file count.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -11,10 +12,12 @@
 #include <time.h>
 #include <unistd.h>
 
-/* So often a write that waits looks whether the disk is quick again. */
+/* How often a delayed call checks whether the disk is quick again. */
 #define GLANCE_NS 20000000LL
 
-static const volatile long long quick[2];
+enum cost { EACH_WRITE, EACH_BYTE, EACH_FLUSH, COSTS };
+
+static const volatile long long quick[COSTS];
 static const volatile long long *costs = quick;
 
 __attribute__((constructor)) static void begin(void) {
@@ -29,10 +32,10 @@ __attribute__((constructor)) static void begin(void) {
     }
 }
 
-static void take_time(const size_t length) {
+static void take_time(const enum cost call, const size_t length) {
     long long waited = 0;
     while (1) {
-        const long long rest = costs[0] + costs[1] * (long long) length - waited;
+        const long long rest = costs[call] + costs[EACH_BYTE] * (long long) length - waited;
         if (rest <= 0) {
             return;
         }
@@ -47,10 +50,37 @@ ssize_t pwrite64(int file, const void *bytes, size_t length, off64_t position) {
     if (real_write == NULL) {
         real_write = dlsym(RTLD_NEXT, "pwrite64");
     }
-    take_time(length);
+    take_time(EACH_WRITE, length);
     return real_write(file, bytes, length, position);
 }
 
 ssize_t pwrite(int file, const void *bytes, size_t length, off_t position) {
     return pwrite64(file, bytes, length, position);
+}
+
+int fsync(int file) {
+    static int (*real_flush)(int);
+    if (real_flush == NULL) {
+        real_flush = dlsym(RTLD_NEXT, "fsync");
+    }
+    take_time(EACH_FLUSH, 0);
+    return real_flush(file);
+}
+
+int fdatasync(int file) {
+    static int (*real_flush)(int);
+    if (real_flush == NULL) {
+        real_flush = dlsym(RTLD_NEXT, "fdatasync");
+    }
+    take_time(EACH_FLUSH, 0);
+    return real_flush(file);
+}
+
+int msync(void *address, size_t length, int flags) {
+    static int (*real_flush)(void *, size_t, int);
+    if (real_flush == NULL) {
+        real_flush = dlsym(RTLD_NEXT, "msync");
+    }
+    take_time(EACH_FLUSH, 0);
+    return real_flush(address, length, flags);
 }

@@ -27,13 +27,22 @@ class SlowDisksTest {
     void shouldSlowWritesDownToAPositionOnly() throws IOException, InterruptedException {
         final SlowDisks disks = SlowDisks.create(folder);
 
-        disks.set(NODE, Duration.ofMillis(200), Duration.ofNanos(200_000));
+        disks.set(NODE, new SlowDisks.Delays(Duration.ofMillis(200), Duration.ofNanos(200_000), Duration.ZERO));
 
         assertThat(writingMs(disks, "position")).isGreaterThanOrEqualTo(400);
 
         // Appends must not be delayed. If this one were, the test would time out.
-        disks.set(NODE, Duration.ofHours(1), Duration.ZERO);
+        disks.set(NODE, new SlowDisks.Delays(Duration.ofHours(1), Duration.ZERO, Duration.ofHours(1)));
         assertThat(writingMs(disks, "end")).isLessThan(Duration.ofHours(1).toMillis());
+    }
+
+    @Test
+    void shouldSlowFlushesDown() throws IOException, InterruptedException {
+        final SlowDisks disks = SlowDisks.create(folder);
+        disks.set(NODE, new SlowDisks.Delays(Duration.ZERO, Duration.ZERO, Duration.ofMillis(200)));
+
+        // The writer flushes three times, so a call that is not intercepted lowers the sum.
+        assertThat(writingMs(disks, "flush")).isGreaterThanOrEqualTo(600);
     }
 
     private long writingMs(final SlowDisks disks, final String where) throws IOException, InterruptedException {
@@ -57,19 +66,26 @@ class SlowDisksTest {
     }
 
     /**
-     * Performs a positional write, as the archive does, or an append, as a logger does, and prints the elapsed
-     * milliseconds.
+     * Performs a positional write, as the archive does, an append, as a logger does, or each kind of flush, and prints
+     * the elapsed milliseconds.
      */
     static final class Writer {
         private Writer() {}
 
         public static void main(final String[] arguments) throws IOException {
             final ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES);
-            try (FileChannel file =
-                    FileChannel.open(Path.of(arguments[0]), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel file = FileChannel.open(
+                    Path.of(arguments[0]),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE)) {
                 final long startNs = System.nanoTime();
                 if (arguments[1].equals("position")) {
                     file.write(bytes, 0);
+                } else if (arguments[1].equals("flush")) {
+                    file.force(false);
+                    file.force(true);
+                    file.map(FileChannel.MapMode.READ_WRITE, 0, BYTES).force();
                 } else {
                     file.write(bytes);
                 }
