@@ -253,8 +253,8 @@ public final class ExchangeService implements BackgroundSnapshotService {
     }
 
     /**
-     * Writes a snapshot synchronously. Used when this service is wrapped in a plain {@code ClusteredService}, as in the
-     * simulator.
+     * Writes a snapshot synchronously. Used when this service is wrapped in a plain {@code ClusteredService}, as the
+     * snapshot benchmark does for comparison.
      */
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
