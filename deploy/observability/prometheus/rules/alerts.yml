@@ -1,14 +1,36 @@
 # The alerts of docs/operators/runbook.md, under its names; a test compares the two.
-# severity: page wakes somebody, ticket can wait for the morning.
+# severity: page wakes somebody, ticket does not.
 # Every rule keeps the label 'exchange', which tells apart exchanges that share a Prometheus.
 groups:
+  - name: lost-processes
+    rules:
+      - alert: ProcessesDown
+        # One page stands for these tickets, because a lost host causes all of them. It needs no label that names the
+        # host, which Kubernetes' targets lack, and no change to the operator's own Alertmanager.
+        expr: >-
+          count by (exchange)
+          (ALERTS{alertname=~"NodeDown|GatewayDown|MarketDataDown|AccountsDown|BalancerDown", alertstate="firing"}) > 0
+        labels: {severity: page}
+        annotations:
+          summary: 'Processes of the exchange are down, or a whole host'
+          runbook: docs/operators/runbook.md#lost-processes
+      - alert: AllInstancesDown
+        # ProcessesDown does not page again for a second failure. For the nodes, NoLeader does.
+        expr: >-
+          count by (exchange, job) (up{job=~"gateway|market-data|accounts|balancer"} == 0) > 1
+          unless on (exchange, job) up == 1
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: 'No instance of {{ $labels.job }} responds'
+          runbook: docs/operators/runbook.md#lost-processes
   - name: nodes
     rules:
       - alert: NodeDown
         # With a second node down the exchange stops
         expr: up{job="node"} == 0 or exchange_node_up == 0
         for: 1m
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: 'Node {{ $labels.instance }} is not part of the cluster'
           runbook: docs/operators/runbook.md#nodes
@@ -46,6 +68,14 @@ groups:
         annotations:
           summary: 'The archive of {{ $labels.instance }} records the journal slowly'
           runbook: docs/operators/runbook.md#nodes
+      - alert: SlowDisk
+        # The mean, because a healthy disk also has an occasional long flush
+        expr: rate(exchange_node_log_flush_seconds_sum[1m]) / rate(exchange_node_log_flush_seconds_count[1m]) > 0.05
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} to flush the Raft log'
+          runbook: docs/operators/runbook.md#nodes
       - alert: ClockSkew
         expr: exchange_node_clock_skew_ms > 1000 or exchange_node_clock_skew_ms < -1000
         for: 10s
@@ -66,6 +96,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Matching paused for {{ $value }} ms for a snapshot on {{ $labels.instance }}'
+          runbook: docs/operators/runbook.md#nodes
+      - alert: SnapshotsDiffer
+        expr: max by (exchange) (exchange_node_snapshot_mismatches) > 0
+        labels: {severity: page}
+        annotations:
+          summary: 'The nodes have different snapshots of the same log position'
           runbook: docs/operators/runbook.md#nodes
       - alert: AnswersDropped
         expr: increase(exchange_node_egress_dropped_total[5m]) > 0
@@ -106,7 +142,7 @@ groups:
       - alert: GatewayDown
         expr: up{job="gateway"} == 0
         for: 30s
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: 'Gateway {{ $labels.instance }} does not answer'
           runbook: docs/operators/runbook.md#gateways-and-market-data
@@ -144,14 +180,14 @@ groups:
       - alert: MarketDataDown
         expr: up{job="market-data"} == 0 or exchange_market_data_journal_up == 0
         for: 30s
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: 'Market data publisher {{ $labels.instance }} does not publish'
           runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: AccountsDown
         expr: up{job="accounts"} == 0
         for: 30s
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: 'The accounts service at {{ $labels.instance }} does not answer'
           runbook: docs/operators/runbook.md#gateways-and-market-data
@@ -442,7 +478,7 @@ groups:
       - alert: BalancerDown
         expr: up{job="balancer"} == 0
         for: 30s
-        labels: {severity: page}
+        labels: {severity: ticket}
         annotations:
           summary: 'Load balancer {{ $labels.instance }} does not respond'
           runbook: docs/operators/runbook.md#infrastructure

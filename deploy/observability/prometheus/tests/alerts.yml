@@ -13,7 +13,7 @@ tests:
       - alertname: NodeDown
         eval_time: 90s
         exp_alerts:
-          - exp_labels: {job: node, instance: a, severity: page}
+          - exp_labels: {job: node, instance: a, severity: ticket}
             exp_annotations: {summary: Node a is not part of the cluster, runbook: 'docs/operators/runbook.md#nodes'}
 
   - name: a node that keeps running with a damaged file; one that replaces it is no alert

@@ -17,7 +17,7 @@ tests:
       - alertname: BalancerDown
         eval_time: 1m
         exp_alerts:
-          - exp_labels: {job: balancer, instance: a, severity: page}
+          - exp_labels: {job: balancer, instance: a, severity: ticket}
             exp_annotations:
               summary: 'Load balancer a does not respond'
               runbook: docs/operators/runbook.md#infrastructure

@@ -36,6 +36,7 @@ record AlarmRule(
     private static final Pattern TIME = Pattern.compile("(\\d+)([sm])");
     private static final Pattern RUNBOOK = Pattern.compile("(?m)^\\| `(\\w+)`(?: \\*)? \\|.*\\| (.*) \\|([^|]*)\\|$");
     private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\([^)]*\\)");
+    private static final Pattern OTHER_ALERTS = Pattern.compile("ALERTS\\{alertname=~\"([\\w|]+)\"");
 
     /** Loads the rules that are bundled with this build. */
     static List<AlarmRule> load() {
@@ -62,6 +63,12 @@ record AlarmRule(
                     commands.getOrDefault(matcher.group(1), "")));
         }
         return rules;
+    }
+
+    /** Returns the names of the alerts for which this rule sends one page; empty if it has a condition of its own. */
+    List<String> summarisedAlerts() {
+        final Matcher matcher = OTHER_ALERTS.matcher(expression);
+        return matcher.find() ? List.of(matcher.group(1).split("\\|")) : List.of();
     }
 
     private static String find(final String text, final String pattern) {

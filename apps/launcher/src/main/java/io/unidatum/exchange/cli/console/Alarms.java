@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 final class Alarms {
     private final Map<String, AlarmRule> rules = new HashMap<>();
     private final Map<String, Condition> conditions = new HashMap<>();
+    private final List<AlarmRule> summaries = new ArrayList<>();
     private final Map<String, Long> since = new HashMap<>();
     private final String prometheus;
 
@@ -28,6 +29,8 @@ final class Alarms {
             final Condition condition = Condition.parse(rule.expression());
             if (condition != null) {
                 conditions.put(rule.name(), condition);
+            } else if (!rule.summarisedAlerts().isEmpty()) {
+                summaries.add(rule);
             }
         }
     }
@@ -46,9 +49,10 @@ final class Alarms {
             }
         }
         final String missing = prometheus == null ? "" : "; Prometheus does not answer";
+        final int evaluated = conditions.size() + summaries.size();
         return new Report(
                 fromMetrics(status),
-                "the processes' metrics, with " + conditions.size() + " of " + rules.size() + " rules" + missing);
+                "the processes' metrics, with " + evaluated + " of " + rules.size() + " rules" + missing);
     }
 
     private List<Alarm> fromPrometheus(final JsonNode response) {
@@ -83,6 +87,11 @@ final class Alarms {
                         new Alarm(name, rule.severity(), summary(rule, subject, value), rule.advice(), rule.command()));
             }
         }));
+        for (final AlarmRule rule : summaries) {
+            if (alarms.stream().map(Alarm::name).anyMatch(rule.summarisedAlerts()::contains)) {
+                alarms.add(new Alarm(rule.name(), rule.severity(), rule.summary(), rule.advice(), rule.command()));
+            }
+        }
         return alarms;
     }
 

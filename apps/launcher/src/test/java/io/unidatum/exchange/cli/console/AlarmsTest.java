@@ -61,10 +61,10 @@ class AlarmsTest {
         alarms.evaluate(look(0, 0, ""));
         assertThat(alarms.evaluate(look(70, 0, "")).alarms())
                 .extracting(Alarms.Alarm::name)
-                .contains("NoLeader", "NodeDown");
+                .contains("NoLeader", "NodeDown", "ProcessesDown");
         assertThat(alarms.evaluate(look(80, 200, leader)).alarms())
                 .extracting(Alarms.Alarm::name)
-                .doesNotContain("NoLeader", "NodeDown");
+                .doesNotContain("NoLeader", "NodeDown", "ProcessesDown");
     }
 
     @Test
@@ -105,8 +105,11 @@ class AlarmsTest {
                 .isNull();
         assertThat(AlarmRule.load())
                 .filteredOn(rule -> Condition.parse(rule.expression()) == null)
+                .filteredOn(rule -> rule.summarisedAlerts().isEmpty())
                 .extracting(AlarmRule::name)
                 .containsExactlyInAnyOrder(
+                        "AllInstancesDown",
+                        "SlowDisk",
                         "ElectionWithoutFault",
                         "AnswersDropped",
                         "ServerErrors",

@@ -52,6 +52,7 @@ public final class AlarmCases {
                 List.of(LedgerCases.noRehearsal()),
                 List.of(LedgerCases.lockedLedger(), DiskCases.lateWrites()),
                 List.of(DiskCases.slowJournals()),
+                List.of(SnapshotCases.differingState()),
                 List.of(EdgeCases.smallHeap()));
     }
 }

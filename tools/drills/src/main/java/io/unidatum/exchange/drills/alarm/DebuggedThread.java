@@ -3,6 +3,10 @@ package io.unidatum.exchange.drills.alarm;
 import com.sun.jdi.ArrayReference;
 import com.sun.jdi.ArrayType;
 import com.sun.jdi.Bootstrap;
+import com.sun.jdi.ClassNotLoadedException;
+import com.sun.jdi.InvalidTypeException;
+import com.sun.jdi.ObjectReference;
+import com.sun.jdi.ReferenceType;
 import com.sun.jdi.ThreadReference;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
@@ -60,6 +64,16 @@ record DebuggedThread(ThreadReference thread) {
             } finally {
                 machine.resume();
             }
+        }
+    }
+
+    /** Sets a boolean field in all instances of a class in the thread's JVM. */
+    void setInAllInstances(final String className, final String field)
+            throws InvalidTypeException, ClassNotLoadedException {
+        final VirtualMachine machine = thread.virtualMachine();
+        final ReferenceType type = machine.classesByName(className).get(0);
+        for (final ObjectReference instance : type.instances(0)) {
+            instance.setValue(type.fieldByName(field), machine.mirrorOf(true));
         }
     }
 

@@ -45,8 +45,10 @@ final class DiskCases {
                         "each write to the disks of the leader and a follower takes " + LATE.toMillis() + " ms longer",
                         target -> target.begin(
                                 SlowDisk.late(target.slowDisks(), List.of(target.leader(), target.follower()), LATE)),
-                        "SlowOrders")
-                .follow("check the nodes (disk, CPU)", AlarmTestExchange::heal)
+                        "SlowOrders",
+                        "SlowDisk")
+                .follow("check the nodes (disk, CPU)", DiskCases::findSlowDisks)
+                .follow("repair or replace the disk", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.SLOW_DISKS);
     }
 
@@ -60,6 +62,10 @@ final class DiskCases {
                         "GatewayBehind")
                 .follow("check the disk", AlarmTestExchange::heal)
                 .needs(AlarmTestExchange.Need.SLOW_DISKS);
+    }
+
+    private static void findSlowDisks(final AlarmTestExchange target) {
+        target.prometheus().awaitResult("count(ALERTS{alertname='SlowDisk', alertstate='firing'}) == 2");
     }
 
     private static void cancelAtOnce(final AlarmTestExchange target) throws Exception {

@@ -2,8 +2,10 @@ package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.fault.FewFiles;
 import io.unidatum.exchange.drills.fault.Kill;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Alert cases for gateway, market data and Redis outages, and for file descriptor and heap exhaustion. */
 final class EdgeCases {
@@ -16,21 +18,33 @@ final class EdgeCases {
     private EdgeCases() {}
 
     static AlarmCase deadEdges() {
+        final AtomicReference<SideProcess> secondAccounts = new AtomicReference<>();
         return AlarmCase.when(
-                        "kill -9 of gateway, market data and accounts",
+                        "kill -9 of gateway, market data and both instances of accounts",
                         target -> {
-                            final SideProcess sender = SideProcess.webhooks(target);
-                            target.begin(sender);
-                            target.awaitHealthField(sender::health, "/status", "UP");
-                            sender.watch();
+                            startAndWatch(target, SideProcess.webhooks(target));
+                            secondAccounts.set(SideProcess.secondAccounts(target));
+                            startAndWatch(target, secondAccounts.get());
+                            secondAccounts.get().kill();
                             target.begin(new Kill(
                                     target.exchange(), "the only ones", List.of(GATEWAY, MARKET_DATA, "accounts")));
                         },
                         "GatewayDown",
                         "MarketDataDown",
                         "AccountsDown",
-                        "WebhooksStalled")
-                .follow("check its log and start it again", AlarmTestExchange::healLast);
+                        "WebhooksStalled",
+                        "ProcessesDown",
+                        "AllInstancesDown")
+                .follow("check its log and start it again", target -> {
+                    target.healLast();
+                    secondAccounts.get().begin();
+                });
+    }
+
+    private static void startAndWatch(final AlarmTestExchange target, final SideProcess process) throws IOException {
+        target.begin(process);
+        target.awaitHealthField(process::health, "/status", "UP");
+        process.watch();
     }
 
     static AlarmCase deadRedis() {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import java.io.IOException;
@@ -14,21 +15,27 @@ final class SideProcess implements Fault {
     private final String[] command;
     private Process process;
 
-    private SideProcess(final AlarmTestExchange target, final String portSetting, final String... command) {
+    private SideProcess(final AlarmTestExchange target, final String port, final String... command) {
         exchange = target.exchange();
         prometheus = target.prometheus();
         this.command = command;
         job = command[0];
-        address = exchange.host() + ":" + exchange.setting(portSetting);
+        address = exchange.host() + ":" + port;
     }
 
     static SideProcess backups(final AlarmTestExchange target) {
-        return new SideProcess(target, "BACKUP_STATUS_PORT", "backups");
+        return new SideProcess(target, target.exchange().setting("BACKUP_STATUS_PORT"), "backups");
     }
 
     static SideProcess webhooks(final AlarmTestExchange target) {
         final String gateway = target.exchange().restUrl(0);
-        return new SideProcess(target, "WEBHOOKS_PORT", "webhooks", "--webhooks-gateway-url", gateway);
+        final String port = target.exchange().setting("WEBHOOKS_PORT");
+        return new SideProcess(target, port, "webhooks", "--webhooks-gateway-url", gateway);
+    }
+
+    static SideProcess secondAccounts(final AlarmTestExchange target) {
+        final String port = Integer.toString(FreePorts.contiguous(1));
+        return new SideProcess(target, port, "accounts", "--instance", "1", "--accounts-port", port);
     }
 
     /** Returns the process's health, or a {@code MissingNode} if it does not respond. */
@@ -49,6 +56,11 @@ final class SideProcess implements Fault {
     @Override
     public void begin() {
         process = exchange.launch(exchange.dataFolder().resolve("logs/" + job + ".txt"), command);
+    }
+
+    /** Kills the process, and leaves it among the scrape targets. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     @Override
