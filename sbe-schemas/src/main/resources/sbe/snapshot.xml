@@ -14,7 +14,7 @@
   ChargedOrderState, ListedOrderState (both by account, order), VolumeTierState (by tier), MarketFeesState (by instrument,
   tier), FirmVolumeState (by account), VolumeDayState (by account, day), MakerProtectionState (by account, instrument),
   MakerFillState (by account, instrument, slot), FirmTimerState (by account), SenderState (by epoch), SenderOutcomeState (by
-  epoch, number); SnapshotEnd. One message is one Aeron
+  epoch, number), PurgeState (in the order of their turns); SnapshotEnd. One message is one Aeron
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
   with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
@@ -317,6 +317,12 @@
         <field name="rejectReason" id="11" type="uint16"/>
         <field name="orderStatus" id="12" type="uint8"/>
         <field name="cancelReason" id="13" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="PurgeState" id="36" sinceVersion="8" description="An instrument whose orders are being cancelled in
+        slices: those that have expired, and all on the covered sides. It accepts no orders meanwhile">
+        <field name="instrumentId" id="1" type="uint32"/>
+        <field name="coversBuys" id="2" type="BooleanType" description="An operator's mass cancel covers its buy orders"/>
+        <field name="coversSells" id="3" type="BooleanType"/>
     </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>

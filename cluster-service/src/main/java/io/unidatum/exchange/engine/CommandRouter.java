@@ -3,7 +3,6 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
@@ -70,6 +69,7 @@ final class CommandRouter {
     private final ConnectionWatch connectionWatch;
     private final SetDeadManTimerHandler deadManTimer;
     private final DueWork dueWork;
+    private final BulkCancellation bulkCancellation;
 
     CommandRouter(
             final ExchangeState state,
@@ -93,6 +93,8 @@ final class CommandRouter {
         final OrderFactory orders = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
+        bulkCancellation = new BulkCancellation(state, execution, cancellation);
+        final MassCancelHandler massCancel = new MassCancelHandler(state, cancellation, bulkCancellation);
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
         final MarketStatus market = new MarketStatus(
                 state, markets, new CallAuction(markets, settlement, state, execution.entrants()), execution);
@@ -103,7 +105,7 @@ final class CommandRouter {
         dueWork = new DueWork(
                 state.deadlines,
                 state.barrier,
-                (order, now) -> execution.cancel(order, CancelReason.EXPIRED, null),
+                (expiries, now) -> bulkCancellation.expire(expiries.first()),
                 deadManTimer::onDue,
                 connectionWatch::onDue,
                 (instrument, now) -> market.onDue(instrument),
@@ -120,12 +122,12 @@ final class CommandRouter {
                 new MassQuoteHandler(state, framer, orders, acceptance, orderEvents, execution));
         add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, orders, acceptance, execution));
         add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, orders, acceptance, execution));
-        add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
+        add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, massCancel);
         add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
         add(new OpenSenderDecoder(), EncodingVersions.GROUPS, GATEWAY, new OpenSenderHandler(state));
         add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
-        add(new FirmMassCancelDecoder(), 9, GATEWAY | OPERATOR, new MassCancelHandler(state, cancellation));
+        add(new FirmMassCancelDecoder(), 9, GATEWAY | OPERATOR, massCancel);
         add(new SetFirmDeadManTimerDecoder(), 9, GATEWAY, deadManTimer);
         add(new SetMakerProtectionDecoder(), 8, GATEWAY, execution.protections());
         add(new TransferDecoder(), 8, GATEWAY, firms::transfer);
@@ -255,6 +257,10 @@ final class CommandRouter {
 
     DueWork dueWork() {
         return dueWork;
+    }
+
+    BulkCancellation bulkCancellation() {
+        return bulkCancellation;
     }
 
     /**

@@ -8,15 +8,15 @@ import java.util.Comparator;
  * rescheduled or removed in logarithmic time. Allocates only to grow.
  */
 final class DeadlineHeap<T extends Timed> {
-    private static final int INITIAL_CAPACITY = 64;
+    private static final int INITIAL_CAPACITY = 8;
 
-    private final Deadlines deadlines;
+    private final Runnable onFirstTimeChanged;
     private long[] times = new long[INITIAL_CAPACITY];
     private Timed[] items = new Timed[INITIAL_CAPACITY];
     private int size;
 
-    DeadlineHeap(final Deadlines deadlines) {
-        this.deadlines = deadlines;
+    DeadlineHeap(final Runnable onFirstTimeChanged) {
+        this.onFirstTimeChanged = onFirstTimeChanged;
     }
 
     int size() {
@@ -85,7 +85,7 @@ final class DeadlineHeap<T extends Timed> {
 
     private void refresh(final long firstTimeBefore) {
         if (firstTime() != firstTimeBefore) {
-            deadlines.refresh();
+            onFirstTimeChanged.run();
         }
     }
 

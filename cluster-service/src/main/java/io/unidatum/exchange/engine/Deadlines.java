@@ -8,11 +8,11 @@ final class Deadlines {
     /** The sentinel for no deadline. */
     static final long NEVER = Long.MAX_VALUE;
 
-    final DeadlineHeap<EngineOrder> orders = new DeadlineHeap<>(this);
-    final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this);
-    final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this);
-    final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this);
-    final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this);
+    final DeadlineHeap<Expiries> expiries = new DeadlineHeap<>(this::refresh);
+    final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this::refresh);
+    final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this::refresh);
+    final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this::refresh);
+    final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this::refresh);
 
     private long next = NEVER;
 
@@ -26,10 +26,39 @@ final class Deadlines {
         return deadManTimers.size() + connections.size() != 0;
     }
 
+    /** Schedules the expiry of an order that has an expiry time. */
+    void addExpiry(final EngineOrder order) {
+        final Expiries own = order.instrument.expiries;
+        own.orders.set(order, order.expireTime);
+        if (own.first() == order) {
+            scheduleExpiries(order.instrument);
+        }
+    }
+
+    /** Removes an order's expiry if it is scheduled. */
+    void removeExpiry(final EngineOrder order) {
+        final Expiries own = order.instrument.expiries;
+        final boolean wasFirst = own.first() == order;
+        own.orders.remove(order);
+        if (wasFirst) {
+            scheduleExpiries(order.instrument);
+        }
+    }
+
+    /** Schedules an instrument's first expiry. There is none during a purge, whose slices expire the orders instead. */
+    void scheduleExpiries(final Instrument instrument) {
+        final Expiries own = instrument.expiries;
+        if (own.first() == null || instrument.isPurging()) {
+            expiries.remove(own);
+        } else {
+            expiries.set(own, own.orders.firstTime());
+        }
+    }
+
     /** Called by a heap when its earliest deadline changes. */
-    void refresh() {
+    private void refresh() {
         next = Math.min(
-                Math.min(orders.firstTime(), deadManTimers.firstTime()),
+                Math.min(expiries.firstTime(), deadManTimers.firstTime()),
                 Math.min(Math.min(connections.firstTime(), instruments.firstTime()), reviews.firstTime()));
     }
 }

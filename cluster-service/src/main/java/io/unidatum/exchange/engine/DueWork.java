@@ -14,7 +14,7 @@ final class DueWork {
 
     private final Deadlines deadlines;
     private final SnapshotBarrier barrier;
-    private final Action<EngineOrder> orderExpiry;
+    private final Action<Expiries> orderExpiry;
     private final Action<Account> deadManTimer;
     private final Action<Connection> connectionGrace;
     private final Action<Instrument> instrumentStatus;
@@ -23,7 +23,7 @@ final class DueWork {
     DueWork(
             final Deadlines deadlines,
             final SnapshotBarrier barrier,
-            final Action<EngineOrder> orderExpiry,
+            final Action<Expiries> orderExpiry,
             final Action<Account> deadManTimer,
             final Action<Connection> connectionGrace,
             final Action<Instrument> instrumentStatus,
@@ -39,7 +39,7 @@ final class DueWork {
 
     void apply(final long now) {
         while (deadlines.next() <= now) {
-            apply(deadlines.orders, orderExpiry, now);
+            apply(deadlines.expiries, orderExpiry, now);
             apply(deadlines.deadManTimers, deadManTimer, now);
             apply(deadlines.connections, connectionGrace, now);
             apply(deadlines.instruments, instrumentStatus, now);

@@ -26,6 +26,12 @@ final class EngineLimits {
     /** The default limit on a firm's open orders. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
+    /** The number of orders that a mass expiry or an operator's mass cancel for all accounts cancels at a time. */
+    static final int SLICE_SIZE = 2_000;
+
+    /** The time by which a timed halt or auction is extended if it would end during a purge: 1 s. */
+    static final long STATUS_EXTENSION_NS = 1_000_000_000L;
+
     static final int MAX_OPEN_WITHDRAWALS_PER_ACCOUNT = 16;
 
     static final int MAX_CONNECTIONS_PER_ACCOUNT = 16;

@@ -24,6 +24,7 @@ final class ExchangeState {
     final Senders senders = new Senders(barrier);
     final OpenOrders openOrders;
     final Deadlines deadlines = new Deadlines();
+    final Purges purges = new Purges(deadlines);
     final JournalRetention retention = new JournalRetention();
     final CapacityRules capacity = new CapacityRules(this);
     final FixedText clusterName = new FixedText();

@@ -221,12 +221,20 @@ public final class ExchangeStateMachine {
 
     /**
      * Runs the scheduled actions that are due, such as order expiry, timers and the end of halts. {@link #onCommand}
-     * does the same before each command. Never throws.
+     * does the same before each command. Then cancels one slice of the purges in progress. Never throws.
+     *
+     * <p>Only the timer cancels slices, and the host sets it again only after one has been executed. Slices therefore
+     * cannot pile up in the log ahead of other commands, however slow the machine is.
      *
      * @param timestampNs the cluster time, clamped so that time never moves backwards.
      */
     public void onTimer(final long timestampNs) {
-        advance(timestampNs);
+        final long now = advance(timestampNs);
+        if (!state.purges.isEmpty()) {
+            beginScheduled(now);
+            router.bulkCancellation().cancelSlice();
+            endScheduled();
+        }
     }
 
     /**
@@ -310,7 +318,7 @@ public final class ExchangeStateMachine {
      * The cluster time, in ns, by which the host must call {@link #onTimer}, or Long.MAX_VALUE if nothing is scheduled.
      */
     public long nextDeadline() {
-        return state.deadlines.next();
+        return state.purges.isEmpty() ? state.deadlines.next() : state.time;
     }
 
     /**
@@ -501,14 +509,22 @@ public final class ExchangeStateMachine {
         state.time = now;
         state.requests.expire(now);
         if (state.deadlines.next() <= now) {
-            command.clear(now);
-            state.commandNumber++;
-            framer.begin(now, state.encodingVersion);
+            beginScheduled(now);
             dueWork.apply(now);
-            cascade.run();
-            executor.endEvents();
+            endScheduled();
         }
         return now;
+    }
+
+    private void beginScheduled(final long now) {
+        command.clear(now);
+        state.commandNumber++;
+        framer.begin(now, state.encodingVersion);
+    }
+
+    private void endScheduled() {
+        cascade.run();
+        executor.endEvents();
     }
 
     private int reject(final RejectReason reason) {

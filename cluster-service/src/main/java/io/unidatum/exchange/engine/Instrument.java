@@ -50,7 +50,7 @@ final class Instrument implements Timed {
     long auctionDurationNs;
 
     InstrumentStatus status = InstrumentStatus.OPEN;
-    /** Whether the instrument is not OPEN or has a price collar. If false, orders skip the status and collar checks. */
+    /** Whether the instrument is not OPEN, has a price collar or is being purged. If not, orders skip those checks. */
     boolean isRestricted;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
@@ -59,6 +59,7 @@ final class Instrument implements Timed {
     long collarCommand;
 
     final TriggerBook triggers = new TriggerBook();
+    final Expiries expiries = new Expiries();
     /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
     long lowestTraded = Long.MAX_VALUE;
 
@@ -68,6 +69,7 @@ final class Instrument implements Timed {
 
     Instrument nextInCascade;
 
+    private Purge purge;
     private long restoredOrders;
     private int heapIndex = NOT_TIMED;
 
@@ -109,7 +111,23 @@ final class Instrument implements Timed {
 
     void status(final InstrumentStatus newStatus) {
         status = newStatus;
-        isRestricted = status != InstrumentStatus.OPEN || collar != 0;
+        updateRestriction();
+    }
+
+    /** Whether a {@link Purge} is in progress, during which the instrument accepts no orders and does not trade. */
+    boolean isPurging() {
+        return purge != null;
+    }
+
+    /** The purge in progress, or null. */
+    Purge purge() {
+        return purge;
+    }
+
+    /** Called only by {@link Purges}. */
+    void purge(final Purge newPurge) {
+        purge = newPurge;
+        updateRestriction();
     }
 
     /** Sets the configurable rules. The quantity is in protocol units; band and collar are in parts per million. */
@@ -124,7 +142,7 @@ final class Instrument implements Timed {
         collar = newCollar;
         haltDurationNs = newHaltDurationNs;
         auctionDurationNs = newAuctionDurationNs;
-        isRestricted = status != InstrumentStatus.OPEN || collar != 0;
+        updateRestriction();
     }
 
     /** Puts an order at the back of its price level. The caller writes OrderRested next. */
@@ -220,5 +238,9 @@ final class Instrument implements Timed {
     boolean hasRoomFor(final BookSide side, final long moreLots) {
         final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
         return moreLots <= 0 || open != Money.OVERFLOW && moreLots <= lot.maxQuotient - open;
+    }
+
+    private void updateRestriction() {
+        isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isPurging();
     }
 }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Checks orders against an instrument's trading status. OPEN allows everything, so callers may skip it then. */
+/** Checks orders against an instrument's trading status and purge. Callers may skip it for an unrestricted one. */
 final class MarketAccess {
     private MarketAccess() {}
 
@@ -37,6 +37,9 @@ final class MarketAccess {
 
     private static RejectReason check(
             final Instrument instrument, final boolean waits, final boolean mayRest, final boolean takes) {
+        if (instrument.isPurging()) {
+            return RejectReason.OVERLOADED;
+        }
         return switch (instrument.status) {
             case HALTED -> RejectReason.INSTRUMENT_HALTED;
             case CANCEL_ONLY -> RejectReason.INSTRUMENT_CANCEL_ONLY;

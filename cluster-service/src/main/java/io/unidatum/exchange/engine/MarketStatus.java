@@ -8,6 +8,7 @@ final class MarketStatus {
     private static final FixedText BY_COLLAR = FixedText.of("price collar");
     private static final FixedText HALT_IS_OVER = FixedText.of("halt is over");
     private static final FixedText AUCTION_IS_OVER = FixedText.of("auction is over");
+    private static final FixedText IS_PURGING = FixedText.of("orders are being cancelled");
 
     private final ExchangeState state;
     private final MarketEvents events;
@@ -44,6 +45,11 @@ final class MarketStatus {
 
     /** Ends an expired status. A halt is followed by an auction if one is needed, and then by continuous trading. */
     void onDue(final Instrument instrument) {
+        if (instrument.isPurging()) {
+            // Reopening could uncross the book, and so trade the orders that are still to be cancelled.
+            change(instrument, instrument.status, EngineLimits.STATUS_EXTENSION_NS, IS_PURGING, false);
+            return;
+        }
         final boolean wasHalted = instrument.status == InstrumentStatus.HALTED;
         if (wasHalted && (instrument.auctionDurationNs != 0 || instrument.book.isCrossed())) {
             change(instrument, InstrumentStatus.AUCTION, instrument.auctionDurationNs, HALT_IS_OVER, false);
@@ -89,7 +95,8 @@ final class MarketStatus {
         }
     }
 
-    private static boolean trades(final InstrumentStatus status) {
+    /** Whether orders are matched in a status. */
+    static boolean trades(final InstrumentStatus status) {
         return status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
     }
 }

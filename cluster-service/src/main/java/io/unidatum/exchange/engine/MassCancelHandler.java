@@ -14,10 +14,12 @@ final class MassCancelHandler implements CommandHandler {
     private final MassCancelDecoder decoder = new MassCancelDecoder();
     private final ExchangeState state;
     private final MassCancellation cancellation;
+    private final BulkCancellation bulk;
 
-    MassCancelHandler(final ExchangeState state, final MassCancellation cancellation) {
+    MassCancelHandler(final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
         this.state = state;
         this.cancellation = cancellation;
+        this.bulk = bulk;
     }
 
     @Override
@@ -40,7 +42,7 @@ final class MassCancelHandler implements CommandHandler {
         }
         final CancelReason reason = isOperator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
         if (isAllAccounts) {
-            cancellation.cancelForAllAccounts(instrument, sides, reason);
+            outcome.leavesQuantity = bulk.cancelForAllAccounts(instrument, sides);
         } else {
             cancellation.cancel(account, instrument, sides, reason);
         }

@@ -31,17 +31,16 @@ final class MassCancellation {
     void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
-            gather(order, instrument, sides);
+            if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
+                gather(order);
+            }
         }
         cancelGathered(reason);
     }
 
-    /** Cancels all accounts' open orders on the given sides. A null instrument means all instruments. */
-    void cancelForAllAccounts(final Instrument instrument, final OrderSides sides, final CancelReason reason) {
-        count = 0;
-        state.openOrders.forEach(order -> gather(order, instrument, sides));
-        Arrays.sort(ids, 0, count);
-        cancelGathered(reason);
+    /** Cancels the orders with the given ids, which are in ascending order. */
+    void cancel(final long[] orderIds, final CancelReason reason) {
+        cancel(orderIds, orderIds.length, reason);
     }
 
     /** Cancels the open orders that were sent under an account's connection. */
@@ -68,12 +67,6 @@ final class MassCancellation {
         cancelGathered(CancelReason.MAKER_PROTECTION);
     }
 
-    private void gather(final EngineOrder order, final Instrument instrument, final OrderSides sides) {
-        if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
-            gather(order);
-        }
-    }
-
     private void gather(final EngineOrder order) {
         if (count == ids.length) {
             ids = Arrays.copyOf(ids, 2 * count);
@@ -82,8 +75,12 @@ final class MassCancellation {
     }
 
     private void cancelGathered(final CancelReason reason) {
-        for (int i = 0; i < count; i++) {
-            final EngineOrder order = state.openOrders.get(ids[i]);
+        cancel(ids, count, reason);
+    }
+
+    private void cancel(final long[] orderIds, final int length, final CancelReason reason) {
+        for (int i = 0; i < length; i++) {
+            final EngineOrder order = state.openOrders.get(orderIds[i]);
             if (order != null) {
                 execution.cancel(order, reason, null);
             }

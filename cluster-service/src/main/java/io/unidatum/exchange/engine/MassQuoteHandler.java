@@ -164,6 +164,9 @@ final class MassQuoteHandler implements CommandHandler {
         if (MakerProtection.isFrozen(state.positions.get(account, instrument), now)) {
             return RejectReason.MAKER_PROTECTION;
         }
+        if (instrument.isPurging()) {
+            return RejectReason.OVERLOADED;
+        }
         switch (instrument.status) {
             case HALTED:
                 return RejectReason.INSTRUMENT_HALTED;

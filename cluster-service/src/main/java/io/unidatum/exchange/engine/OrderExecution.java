@@ -230,7 +230,7 @@ final class OrderExecution implements MarketResumption {
             state.openOrders.remove(order);
         }
         if (order.special && order.expireTime != 0) {
-            state.deadlines.orders.remove(order);
+            state.deadlines.removeExpiry(order);
         }
         if (order.special && order.list != null) {
             exits.onClosed(order);
@@ -335,7 +335,7 @@ final class OrderExecution implements MarketResumption {
     private void register(final EngineOrder order) {
         state.openOrders.add(order);
         if (order.special && order.expireTime != 0) {
-            state.deadlines.orders.set(order, order.expireTime);
+            state.deadlines.addExpiry(order);
         }
     }
 

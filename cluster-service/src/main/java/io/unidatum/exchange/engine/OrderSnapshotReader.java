@@ -65,7 +65,7 @@ final class OrderSnapshotReader {
         put(order, place);
         state.openOrders.restore(order);
         if (order.expireTime != 0) {
-            state.deadlines.orders.set(order, order.expireTime);
+            state.deadlines.addExpiry(order);
         }
         held[order.heldAsset().slot] += order.hold;
     }

@@ -45,6 +45,11 @@ final class SetInstrumentStatusHandler implements CommandHandler {
         if (duration < 0 || duration > EngineLimits.MAX_STATUS_DURATION_NS || duration != 0 && !mayBeTimed) {
             return RejectReason.INVALID_DURATION;
         }
+        final boolean isPurging = instrument == null ? !state.purges.isEmpty() : instrument.isPurging();
+        if (isPurging && MarketStatus.trades(status)) {
+            // Opening could uncross the book, and so trade the orders that are still to be cancelled.
+            return RejectReason.OVERLOADED;
+        }
         return instrument == null ? setAll(status, duration) : set(instrument, status, duration);
     }
 

@@ -43,11 +43,12 @@ final class SnapshotBarrier {
         }
     }
 
-    /** Preserves the owner of a deadline. Instruments need no barrier, because a snapshot begins by copying them. */
+    /**
+     * Preserves the owner of a deadline. Instruments need no barrier, because a snapshot begins by copying them. An
+     * expired order is preserved when it is cancelled.
+     */
     void preserveTimed(final Timed item) {
-        if (item instanceof EngineOrder order) {
-            preserve(order);
-        } else if (item instanceof Account account) {
+        if (item instanceof Account account) {
             preserve(account);
         } else if (item instanceof Connection connection) {
             preserve(connection.account);

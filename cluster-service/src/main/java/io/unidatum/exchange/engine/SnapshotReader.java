@@ -13,6 +13,7 @@ import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
@@ -109,6 +110,7 @@ final class SnapshotReader {
             case MakerFillStateDecoder.TEMPLATE_ID -> MakerFillStateDecoder.BLOCK_LENGTH;
             case SenderStateDecoder.TEMPLATE_ID -> SenderStateDecoder.BLOCK_LENGTH;
             case SenderOutcomeStateDecoder.TEMPLATE_ID -> SenderOutcomeStateDecoder.BLOCK_LENGTH;
+            case PurgeStateDecoder.TEMPLATE_ID -> PurgeStateDecoder.BLOCK_LENGTH;
             case SnapshotEndDecoder.TEMPLATE_ID -> SnapshotEndDecoder.BLOCK_LENGTH;
             default ->
                 Math.max(
@@ -150,6 +152,8 @@ final class SnapshotReader {
                 senders.read(new SenderStateDecoder().wrap(buffer, block, blockLength, version));
             case SenderOutcomeStateDecoder.TEMPLATE_ID ->
                 senders.read(new SenderOutcomeStateDecoder().wrap(buffer, block, blockLength, version));
+            case PurgeStateDecoder.TEMPLATE_ID ->
+                PurgeSnapshot.read(new PurgeStateDecoder().wrap(buffer, block, blockLength, version), state);
             case SnapshotEndDecoder.TEMPLATE_ID -> {
                 end.wrap(buffer, block, blockLength, version);
                 readEnd();
@@ -193,6 +197,7 @@ final class SnapshotReader {
         check(end.messageCount() == count, "messages are missing: " + end.messageCount() + " written, " + count);
         check(end.checksum() == hash, "its checksum is wrong");
         accounts.finish();
+        PurgeSnapshot.finish(state);
         complete = true;
     }
 

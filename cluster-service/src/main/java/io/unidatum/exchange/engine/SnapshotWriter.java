@@ -52,6 +52,7 @@ final class SnapshotWriter {
             new RetentionSnapshotWriter(output).write(state.retention);
         }
         new FeeSnapshot(state).writeSchedule(output);
+        PurgeSnapshot.write(output, state);
     }
 
     private void writeRegistries(final SnapshotOutput output) {
@@ -96,6 +97,7 @@ final class SnapshotWriter {
         new MakerSnapshot(state).write(output, positions);
         allAccounts.stream().filter(account -> account.deadManCoversFirm).forEach(accounts::firmTimer);
         new SenderSnapshot(state).write(output);
+        PurgeSnapshot.write(output, state);
         return output;
     }
 

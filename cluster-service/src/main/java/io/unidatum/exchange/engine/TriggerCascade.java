@@ -86,7 +86,7 @@ final class TriggerCascade {
     private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
-            if (instrument.status == InstrumentStatus.AUCTION && state.hasGroups()) {
+            if (instrument.status == InstrumentStatus.AUCTION && state.hasGroups() && !instrument.isPurging()) {
                 execution.entrants().show(instrument, outcome);
             }
             EngineOrder order = instrument.triggers.next(instrument.book);
@@ -122,11 +122,11 @@ final class TriggerCascade {
 
     /**
      * Whether the instrument's status allows triggered orders to execute. From encoding version 9 on, they wait while
-     * the instrument is post-only, because that status would cancel most of them.
+     * the instrument is post-only, because that status would cancel most of them. They also wait for a purge.
      */
     private boolean mayRun(final Instrument instrument) {
         return state.knowsVersion9()
-                ? instrument.status == InstrumentStatus.OPEN
+                ? instrument.status == InstrumentStatus.OPEN && !instrument.isPurging()
                 : OrderRules.acceptsTriggeredOrders(instrument);
     }
 

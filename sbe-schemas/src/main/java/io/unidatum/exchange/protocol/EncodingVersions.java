@@ -34,8 +34,8 @@ public final class EncodingVersions {
 
     /**
      * Adds numbered commands, which travel in groups, and packs the events of a group into one journal frame. Also adds
-     * lasting public order ids, results for the levels of mass quotes, orders that follow their latest connection, and
-     * triggered orders in the book of a running auction.
+     * lasting public order ids, results for the levels of mass quotes, orders that follow their latest connection,
+     * triggered orders in the book of a running auction, and slices for large mass cancels and mass expiries.
      */
     public static final int GROUPS = 11;
 

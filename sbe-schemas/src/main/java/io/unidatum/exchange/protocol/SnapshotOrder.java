@@ -12,6 +12,7 @@ import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
@@ -50,6 +51,7 @@ public final class SnapshotOrder {
         FirmTimerStateDecoder.TEMPLATE_ID,
         SenderStateDecoder.TEMPLATE_ID,
         SenderOutcomeStateDecoder.TEMPLATE_ID,
+        PurgeStateDecoder.TEMPLATE_ID,
     };
 
     private SnapshotOrder() {}

@@ -91,24 +91,24 @@ class DeadlineHeapTest {
     void shouldDoWhatIsDueKindByKindUntilNothingIs() {
         final Deadlines deadlines = new Deadlines();
         final List<String> done = new ArrayList<>();
-        final EngineOrder first = order(1);
-        final EngineOrder second = order(2);
-        final EngineOrder late = order(3);
+        final Expiries first = expiriesOf(1);
+        final Expiries second = expiriesOf(2);
+        final Expiries late = expiriesOf(3);
         final Account account = new Account(7, 0, new MutableLong());
         final Connection connection = new Connection(new Account(8, 1, new MutableLong()), 1);
         deadlines.connections.set(connection, 5);
         deadlines.deadManTimers.set(account, 1);
-        deadlines.orders.set(second, 9);
-        deadlines.orders.set(first, 9);
-        deadlines.orders.set(late, 11);
+        deadlines.expiries.set(second, 9);
+        deadlines.expiries.set(first, 9);
+        deadlines.expiries.set(late, 11);
         deadlines.reviews.set(new FirmVolume(account), 2);
         final DueWork work = new DueWork(
                 deadlines,
                 new SnapshotBarrier(),
-                (order, now) -> done.add("order " + order.id),
+                (each, now) -> done.add("order " + each.first().id),
                 (each, now) -> {
                     done.add("account " + each.id);
-                    deadlines.orders.set(first, 10);
+                    deadlines.expiries.set(first, 10);
                 },
                 (each, now) -> done.add("connection"),
                 (each, now) -> done.add("instrument"),
@@ -121,9 +121,11 @@ class DeadlineHeapTest {
         assertThat(deadlines.next()).isEqualTo(11);
     }
 
-    private static EngineOrder order(final long id) {
+    private static Expiries expiriesOf(final long orderId) {
         final EngineOrder order = new EngineOrder();
-        order.id = id;
-        return order;
+        order.id = orderId;
+        final Expiries expiries = new Expiries();
+        expiries.orders.set(order, 0);
+        return expiries;
     }
 }

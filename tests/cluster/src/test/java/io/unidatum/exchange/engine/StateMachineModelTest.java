@@ -1,11 +1,13 @@
 package io.unidatum.exchange.engine;
 
+import static io.unidatum.exchange.testing.property.Generators.elementsOf;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
@@ -105,6 +107,31 @@ class StateMachineModelTest {
             restored.restore(exchange.engine.snapshot());
             final int restoredAt = exchange.log.size();
             inputs.draw("after", Histories.upTo(150)).forEach(exchange::step);
+            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
+            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
+        });
+    }
+
+    /** Slices are tiny here, so that most mass cancels and expiries leave purges for the later steps to meet. */
+    @Test
+    void shouldDoWhatTheModelDoesWhileMarketsArePurged() {
+        Property.tries(40).check(inputs -> {
+            final int sliceSize = inputs.draw("slice", integers(1, 3));
+            final ModelledExchange exchange = new ModelledExchange();
+            exchange.sliceSize(sliceSize);
+            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
+            final Side side = inputs.draw("side", elementsOf(List.of(Side.NULL_VAL, Side.BUY, Side.SELL)));
+            exchange.operate(c -> c.massCancel(0, side));
+            inputs.draw("between", Histories.upTo(30)).forEach(exchange::step);
+
+            final EngineUnderTest restored = new EngineUnderTest();
+            restored.machine.state().purges.sliceSize = sliceSize;
+            restored.restore(exchange.engine.snapshot());
+            final int restoredAt = exchange.log.size();
+            for (final Step step : inputs.draw("after", Histories.upTo(100))) {
+                exchange.fireTimer();
+                exchange.step(step);
+            }
             exchange.log.stream().skip(restoredAt).forEach(restored::apply);
             assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
         });

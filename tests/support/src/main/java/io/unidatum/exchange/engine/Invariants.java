@@ -25,7 +25,8 @@ final class Invariants {
         final Set<Long> ids = new HashSet<>();
         for (final Instrument instrument : state.instruments.sorted()) {
             checkNotCrossed(instrument, context);
-            assertThat(instrument.status == InstrumentStatus.OPEN && instrument.triggers.next(instrument.book) != null)
+            final boolean trades = instrument.status == InstrumentStatus.OPEN && !instrument.isPurging();
+            assertThat(trades && instrument.triggers.next(instrument.book) != null)
                     .as("%s: a triggered order waits although it could trade", context)
                     .isFalse();
             final List<EngineOrder> open = openOrders(instrument);
@@ -119,7 +120,7 @@ final class Invariants {
         assertThat(order.linked == null || order.linked.linked == order)
                 .as(name)
                 .isTrue();
-        assertThat(state.deadlines.orders.time(order))
+        assertThat(order.instrument.expiries.orders.time(order))
                 .as("%s: expiry", name)
                 .isEqualTo(order.expireTime == 0 ? Deadlines.NEVER : order.expireTime);
         if (order.display() != 0) {

@@ -89,6 +89,17 @@ final class ModelledExchange {
         operate(commands -> commands.setEncodingVersion(encodingVersion));
     }
 
+    /** Sets the number of orders in a slice of a purge. */
+    void sliceSize(final int orders) {
+        engine.machine.state().purges.sliceSize = orders;
+        model.sliceSize(orders);
+    }
+
+    /** Fires the timer without letting time pass. */
+    void fireTimer() {
+        apply(new StepWriter.Input(writer.now(), null, 0, null, false));
+    }
+
     /** Sends an operator's command. */
     void operate(final Function<Commands, byte[]> command) {
         final Commands commands = new Commands();

@@ -226,6 +226,9 @@ final class ModelAmendments {
     private void checkAccess(final ModelOrder order, final boolean keepsPlace) {
         final InstrumentStatus status = order.instrument.status;
         Rejected.when(order.account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
+        if (!keepsPlace || status == InstrumentStatus.HALTED) {
+            ModelPurges.checkNotPurging(order.instrument);
+        }
         Rejected.when(status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(status == InstrumentStatus.CANCEL_ONLY && !keepsPlace, RejectReason.INSTRUMENT_CANCEL_ONLY);
         Rejected.when(

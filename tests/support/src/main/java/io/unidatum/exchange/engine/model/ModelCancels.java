@@ -8,6 +8,7 @@ import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Models CancelOrder, MassCancel and KillSwitch. */
@@ -44,6 +45,12 @@ final class ModelCancels {
         Rejected.when(side == Side.SBE_UNKNOWN, RejectReason.UNKNOWN_ENUM_VALUE);
         final Predicate<ModelOrder> fits = o -> (d.instrumentId() == 0 || o.instrument.id == d.instrumentId())
                 && (side == Side.NULL_VAL || o.side == side);
+        final List<ModelOrder> fitting = state.orders(fits).toList();
+        if (everybody && exchange.purges.exceedsSlice(fitting.size())) {
+            exchange.purges.cover(fitting, side);
+            exchange.outcome.leaves = fitting.size();
+            return;
+        }
         final CancelReason reason = operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
         cancelAll(fits.and(o -> everybody || o.account == account), reason);
         if (firm) {

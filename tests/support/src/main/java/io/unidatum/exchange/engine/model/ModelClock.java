@@ -36,14 +36,19 @@ final class ModelClock {
 
     private void expire() {
         Optional<ModelOrder> due = nextExpired();
-        while (due.isPresent()) {
-            exchange.matching.cancel(due.get(), CancelReason.EXPIRED);
+        for (int count = 1; due.isPresent(); count++) {
+            if (exchange.purges.exceedsSlice(count)) {
+                exchange.purges.begin(due.get().instrument);
+            } else {
+                exchange.matching.cancel(due.get(), CancelReason.EXPIRED);
+            }
             due = nextExpired();
         }
     }
 
     private Optional<ModelOrder> nextExpired() {
-        return state.orders(o -> isDue(o.expireTime)).min(Comparator.comparingLong(o -> o.expireTime));
+        return state.orders(o -> isDue(o.expireTime) && !o.instrument.isPurging)
+                .min(Comparator.comparingLong(o -> o.expireTime));
     }
 
     private void runDeadMen() {
@@ -77,7 +82,7 @@ final class ModelClock {
     /** Returns the cluster time of the next scheduled action, or Long.MAX_VALUE if there is none. */
     long nextDeadline() {
         final Stream<LongStream> times = Stream.of(
-                state.orders.stream().mapToLong(o -> o.expireTime),
+                state.orders.stream().filter(o -> !o.instrument.isPurging).mapToLong(o -> o.expireTime),
                 state.accounts.values().stream().mapToLong(a -> a.deadManDeadline),
                 state.accounts.values().stream()
                         .flatMap(a -> a.connections.values().stream())

@@ -36,6 +36,7 @@ public final class ModelExchange {
     final ModelNewOrders newOrders = new ModelNewOrders(this);
     final ModelLists lists = new ModelLists(this);
     final ModelCancels cancels = new ModelCancels(this);
+    final ModelPurges purges = new ModelPurges(this);
     final ModelMarkets markets = new ModelMarkets(this);
     final ModelAccounts accounts = new ModelAccounts(this);
     final ModelWithdrawals withdrawals = new ModelWithdrawals(this);
@@ -63,12 +64,22 @@ public final class ModelExchange {
      */
     public byte[] onCommand(
             final long timestamp, final long clusterSessionId, final PrincipalKey principal, final byte[] bytes) {
-        onTimer(timestamp);
+        advance(timestamp);
         return respond(clusterSessionId, principal, bytes);
     }
 
-    /** Advances to the given cluster time and runs the actions that are due. */
+    /** Advances to the given cluster time, runs the actions that are due, and cancels a slice of the purges. */
     public void onTimer(final long timestamp) {
+        advance(timestamp);
+        purges.runSlice();
+    }
+
+    /** Sets the number of orders in a slice, so that short histories can have purges. */
+    public void sliceSize(final int orders) {
+        purges.sliceSize = orders;
+    }
+
+    private void advance(final long timestamp) {
         state.time = Math.max(state.time, timestamp);
         requests.forget(state.time);
         outcome = new ModelOutcome();
@@ -77,7 +88,7 @@ public final class ModelExchange {
 
     /** Handles the closure of a cluster session at the given cluster time. */
     public void onSessionClosed(final long timestamp, final long clusterSessionId) {
-        onTimer(timestamp);
+        advance(timestamp);
         beginByItself();
         accounts.sessionClosed(clusterSessionId);
         triggers.drain();
@@ -100,7 +111,7 @@ public final class ModelExchange {
      * scheduled.
      */
     public long nextDeadline() {
-        return clock.nextDeadline();
+        return purges.isEmpty() ? clock.nextDeadline() : state.time;
     }
 
     /** The events since the last call, in order. */
@@ -113,7 +124,12 @@ public final class ModelExchange {
         return new ModelSnapshot(state, withdrawals.today(), retention, spending)
                 .write(
                         capacity.snapshot(),
-                        Stream.of(fees.snapshot(), makers.snapshot(), firms.snapshot(), senders.snapshot())
+                        Stream.of(
+                                        fees.snapshot(),
+                                        makers.snapshot(),
+                                        firms.snapshot(),
+                                        senders.snapshot(),
+                                        purges.snapshot())
                                 .flatMap(messages -> messages));
     }
 

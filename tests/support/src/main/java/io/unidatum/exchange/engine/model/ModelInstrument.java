@@ -1,6 +1,9 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.Side;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** An instrument; its orders are kept in {@link ModelState#orders}. */
 final class ModelInstrument {
@@ -18,6 +21,11 @@ final class ModelInstrument {
     InstrumentStatus status = InstrumentStatus.OPEN;
     /** The end of a timed status; 0 if it lasts until an operator changes it. */
     long until;
+
+    boolean isPurging;
+
+    /** The sides that operators' mass cancels have covered during the purge in progress. */
+    final Set<Side> purgedSides = EnumSet.noneOf(Side.class);
 
     long lastPrice;
     long sequence;

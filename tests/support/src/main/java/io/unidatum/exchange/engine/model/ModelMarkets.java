@@ -41,6 +41,9 @@ final class ModelMarkets {
         final boolean timed = status == InstrumentStatus.HALTED || status == InstrumentStatus.AUCTION;
         Rejected.when(
                 duration < 0 || duration > ModelState.DAY || duration != 0 && !timed, RejectReason.INVALID_DURATION);
+        if (status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY) {
+            chosen.forEach(ModelPurges::checkNotPurging);
+        }
         final List<ModelInstrument> able =
                 chosen.stream().filter(i -> mayBecome(i, status)).toList();
         Rejected.when(able.isEmpty() && !chosen.isEmpty(), RejectReason.BOOK_CROSSED);
@@ -92,7 +95,9 @@ final class ModelMarkets {
 
     /** Ends a timed halt or auction. */
     void timeIsUp(final ModelInstrument instrument) {
-        if (instrument.status == InstrumentStatus.AUCTION) {
+        if (instrument.isPurging) {
+            change(instrument, instrument.status, state.time + ModelState.SECOND, "orders are being cancelled");
+        } else if (instrument.status == InstrumentStatus.AUCTION) {
             change(instrument, InstrumentStatus.OPEN, 0, "auction is over");
         } else if (instrument.auctionDuration > 0) {
             change(instrument, InstrumentStatus.AUCTION, state.time + instrument.auctionDuration, "halt is over");

@@ -151,6 +151,7 @@ final class ModelMassQuotes {
             final boolean postOnly) {
         Rejected.when(account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
         exchange.makers.checkNotFrozen(account, instrument);
+        ModelPurges.checkNotPurging(instrument);
         Rejected.when(instrument.status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(instrument.status == InstrumentStatus.CANCEL_ONLY, RejectReason.INSTRUMENT_CANCEL_ONLY);
         final boolean takes = quotes.stream().anyMatch(q -> wouldTake(q, present));

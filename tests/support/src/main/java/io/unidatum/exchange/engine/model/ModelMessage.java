@@ -21,6 +21,7 @@ import io.unidatum.exchange.sbe.snapshot.OpenConnectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PositionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
@@ -75,6 +76,7 @@ public record ModelMessage(byte[] bytes) {
                 FirmTimerStateDecoder::new,
                 SenderStateDecoder::new,
                 SenderOutcomeStateDecoder::new,
+                PurgeStateDecoder::new,
                 JournalSpaceStateDecoder::new);
         all.forEach(decoder -> DECODERS.put(decoder.get().sbeTemplateId(), decoder));
     }

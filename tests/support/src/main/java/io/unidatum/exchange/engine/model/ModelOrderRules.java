@@ -110,6 +110,7 @@ final class ModelOrderRules {
         final boolean endsAtOnce = !order.isWaitingType()
                 && (order.type == OrderType.MARKET || ModelOrder.endsByItself(order.timeInForce));
         Rejected.when(order.account.isBlocked(), RejectReason.ACCOUNT_BLOCKED);
+        ModelPurges.checkNotPurging(instrument);
         Rejected.when(instrument.status == InstrumentStatus.HALTED, RejectReason.INSTRUMENT_HALTED);
         Rejected.when(instrument.status == InstrumentStatus.CANCEL_ONLY, RejectReason.INSTRUMENT_CANCEL_ONLY);
         Rejected.when(

@@ -100,6 +100,9 @@ final class ModelTriggers {
     }
 
     private Optional<ModelOrder> next(final ModelInstrument instrument) {
+        if (instrument.isPurging) {
+            return Optional.empty();
+        }
         if (instrument.status == InstrumentStatus.AUCTION && state.encodingVersion >= 11) {
             return entrants(instrument).stream().filter(this::mayEnter).findFirst();
         }

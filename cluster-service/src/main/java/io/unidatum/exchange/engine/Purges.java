@@ -1,0 +1,52 @@
+package io.unidatum.exchange.engine;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/** The purges in progress, in the order in which they take turns. */
+final class Purges {
+    /** Tests lower this, so that short histories have purges. */
+    int sliceSize = EngineLimits.SLICE_SIZE;
+
+    private final Queue<Purge> queue = new ArrayDeque<>();
+    private final Deadlines deadlines;
+
+    Purges(final Deadlines deadlines) {
+        this.deadlines = deadlines;
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    /** The purge whose turn it is. There must be one. */
+    Purge first() {
+        return queue.element();
+    }
+
+    void forEach(final Consumer<Purge> consumer) {
+        queue.forEach(consumer);
+    }
+
+    /** Returns an instrument's purge, which begins at the back of the queue unless it is already in progress. */
+    Purge begin(final Instrument instrument) {
+        if (!instrument.isPurging()) {
+            instrument.purge(new Purge(instrument));
+            queue.add(instrument.purge());
+            deadlines.scheduleExpiries(instrument);
+        }
+        return instrument.purge();
+    }
+
+    /** Moves the first purge to the back of the queue. */
+    void endTurn() {
+        queue.add(queue.remove());
+    }
+
+    void endFirst() {
+        final Instrument instrument = queue.remove().instrument;
+        instrument.purge(null);
+        deadlines.scheduleExpiries(instrument);
+    }
+}
