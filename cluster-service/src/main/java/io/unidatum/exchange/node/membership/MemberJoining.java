@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.membership;
 
+import io.aeron.cluster.ElectionTimeouts;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.exceptions.AeronException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
@@ -48,7 +49,8 @@ final class MemberJoining {
     /**
      * Creates the join procedure for a node.
      *
-     * @param ballotNs the time after which any ballot that this node voted in before it started has closed.
+     * @param ballotNs the time after which any ballot that this node voted in before it started has closed,
+     *     unless slow disks have extended it.
      * @param onState receives progress messages for the operator, and an empty string on completion.
      */
     MemberJoining(
@@ -218,15 +220,24 @@ final class MemberJoining {
     private JoinDecision awaitLeader() {
         while (true) {
             final long requestNs = System.nanoTime();
-            final JoinDecision decision = decide(peers.query().stream()
-                    .filter(other -> hasWaited(requestNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
-                    .toList());
+            final List<MemberState> others = peers.query();
+            JoinDecision decision = decide(sampledAfterDelay(others, requestNs));
+            if (!decision.unanimous()) {
+                // A member that does not follow the leader may be a candidate that has extended its ballot.
+                decision = decide(sampledAfterDelay(others, requestNs - ElectionTimeouts.MAX_BALLOT_EXTENSION_NS));
+            }
             if (decision.action() == JoinDecision.Action.COPY) {
                 return decision;
             }
             report("the copy waits for a leader that a majority of the members follows");
             pause(POLL_INTERVAL_NS);
         }
+    }
+
+    private List<MemberState> sampledAfterDelay(final List<MemberState> others, final long requestNs) {
+        return others.stream()
+                .filter(other -> hasWaited(requestNs - TimeUnit.MILLISECONDS.toNanos(other.ageMs())))
+                .toList();
     }
 
     private void report(final String state) {
