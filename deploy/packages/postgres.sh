@@ -9,15 +9,16 @@ sql() { on "$1" timeout 30 runuser -u postgres -- psql --dbname=exchange --quiet
 # returns HOST RESULT QUERY
 returns() { [ "$(sql "$1" "$3")" = "$2" ]; }
 
-# Prints the hosts to which Patroni gives this role: primary or synchronous.
+# has_role HOST ROLE: whether Patroni gives the host this role: primary, replica or synchronous.
+has_role() {
+    on "$1" curl --silent --fail --max-time 5 --output /dev/null --cacert /etc/patroni/ca.pem \
+        "https://$(address_of "$1"):8008/$2"
+}
 hosts_with_role() {
     local host
     for host in host1 host2 host3; do
         [ -n "${first[$host]:-}" ] || continue
-        if on "$host" curl --silent --fail --max-time 5 --output /dev/null --cacert /etc/patroni/ca.pem \
-            "https://$(address_of "$host"):8008/$1"; then
-            echo "$host"
-        fi
+        if has_role "$host" "$1"; then echo "$host"; fi
     done
 }
 primary() { hosts_with_role primary; }
