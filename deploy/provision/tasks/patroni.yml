@@ -37,6 +37,19 @@
 
 - import_tasks: etcd.yml
 
+- name: Find the disks of PostgreSQL and etcd
+  command: stat --dereference --format=%d {{ postgres.data | quote }} /var/lib/etcd/exchange
+  register: database_disks
+  changed_when: false
+  failed_when: false
+
+- name: Warn if a stall of PostgreSQL's disk would go unnoticed
+  debug:
+    msg: >-
+      WARNING: etcd is on another file system than PostgreSQL, so a stall of PostgreSQL's causes no failover:
+      see 'exchange manual postgres-failover#when-a-disk-is-sick'
+  when: database_disks.stdout_lines | unique | length > 1
+
 # Patroni drops the slot. Without it, the old standby keeps confirming commits until its own turn.
 - name: Let the old standby follow without its replication slot
   command: >-
