@@ -97,6 +97,21 @@
   run_once: true
   when: patroni_status.stdout_lines[1] | from_json != patroni_cluster
 
+- name: Install the check for a full disk, and start it
+  shell:
+    cmd: |
+      set -e
+      exchange-install-files
+      exchange-when-changed --restart exchange-postgres-space {{ program }} {{ unit }} -- systemctl daemon-reload
+    stdin: |
+      root:root 755 :{{ lookup('file', 'exchange-postgres-space', rstrip=false) | b64encode }} {{ program }}
+      root:root 644 :{{ lookup('template', 'exchange-postgres-space.service.j2') | b64encode }} {{ unit }}
+  vars:
+    program: /usr/local/sbin/exchange-postgres-space
+    unit: /etc/systemd/system/exchange-postgres-space.service
+  register: space_check
+  changed_when: space_check.stdout != ''
+
 - name: Restart the servers whose settings have changed, the primary last
   include_tasks: patroni-restart.yml
   loop: "{{ nodes | reject('eq', postgres_primary) + [postgres_primary] }}"
