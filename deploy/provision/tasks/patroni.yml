@@ -62,7 +62,7 @@
     - import_tasks: patroni-start.yml
       when: postgres.role == 'patroni' or is_origin
 
-    - name: Wait for a primary; if there is none, 'journalctl -u patroni' says why
+    - name: Wait for a primary; if there is none, see 'journalctl -u patroni' and 'exchange manual postgres-failover#repairs'
       shell: |
         for host in {{ nodes | join(' ') }}; do
             if curl --silent --fail --max-time 3 --cacert /etc/patroni/ca.pem https://$host:8008/primary |
