@@ -39,9 +39,12 @@ boot() {
     on operator cat /root/.ssh/id_ed25519.pub | on "$1" sh -c 'cat >~/.ssh/authorized_keys'
 }
 
-provision() { run operator "PIP_NO_INDEX=1 PIP_FIND_LINKS=/srv/supplies /srv/deploy/provision/provision $site"; }
+provision_command="PIP_NO_INDEX=1 PIP_FIND_LINKS=/srv/supplies /srv/deploy/provision/provision $site"
+provision() { run operator "$provision_command"; }
 # refuses TEXT: checks that provision fails with this message.
 refuses() {
-    run operator "! /srv/deploy/provision/provision $site"
-    tr -s ' \n' ' ' <"$folder/output" | grep --fixed-strings "$1" >/dev/null || fail "provision did not say: $1"
+    run operator "! $provision_command"
+    said "$1"
 }
+# said TEXT: checks that the last command has printed this, however Ansible has folded its lines.
+said() { tr -s ' \n' ' ' <"$folder/output" | grep --fixed-strings "$1" >/dev/null || fail "provision did not say: $1"; }
