@@ -24,6 +24,9 @@ postgres_settings: {}
 postgres_failover: "{{ 'manual' if 'patroni' not in postgres_roles and postgres_roles | reject('eq', 'empty') else 'automatic' }}"
 # Overrides of templates/patroni-cluster.yml.j2.
 patroni_settings: {}
+# The releases that a run accepts: those of Debian 12 and 13. etcd 3.6 lacks the API that Patroni uses here.
+patroni_versions: ["3.0", "4.0"]
+etcd_versions: ["3.4", "3.5"]
 # How much WAL may wait on the primary while the operator's machine is away.
 wal_queue_max: 16GiB
 connections_per_address: 1000

@@ -1,3 +1,4 @@
+# Patroni 3.0.2 reports a standby as running, and later versions as streaming.
 - name: Wait for two synchronous standbys; if one is missing, see 'exchange manual postgres-failover'
   command: >-
     curl --silent --show-error --fail --max-time 5 --cacert /etc/patroni/ca.pem --write-out '\n'
@@ -6,7 +7,7 @@
   register: patroni_status
   until: >-
     patroni_status.stdout_lines | select | length == 2
-    and (patroni_status.stdout_lines[0] | from_json).members | selectattr('state', 'eq', 'running')
+    and (patroni_status.stdout_lines[0] | from_json).members | selectattr('state', 'in', ['running', 'streaming'])
     | map(attribute='role') | sort == ['leader', 'sync_standby', 'sync_standby']
   retries: "{{ tries }}"
   delay: 3
