@@ -8,8 +8,8 @@
   register: preflight
   changed_when: preflight.stdout != ''
 
-- name: Warn of unknown settings, and of values that await migration
+- name: Show the check's warnings
   debug: {msg: "{{ warnings }}"}
   vars:
-    warnings: "{{ preflight.stdout_lines | default([]) | select('match', 'BEWARE +settings:') | list }}"
+    warnings: "{{ preflight.stdout_lines | default([]) | select('match', 'BEWARE ') | list }}"
   when: warnings | length > 0
