@@ -164,6 +164,22 @@ class AdminCommandTest {
     }
 
     @Test
+    void shouldCountAndAwaitAMassCancelThatTakesSeveralSlices() {
+        final int orders = 2_001;
+        try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+            for (int i = 0; i < orders; i++) {
+                ExchangeTestCluster.accept(gateway, TestCommands.limitOrder(ACCOUNT + 1, 4, Side.BUY, ONE / 1000, ONE));
+            }
+
+            assertThat(admin(0, "mass-cancel", "all", "--instrument", "DEC/BTC"))
+                    .startsWith(orders + " orders are cancelled (sequence ");
+
+            ExchangeTestCluster.accept(gateway, TestCommands.limitOrder(ACCOUNT + 1, 4, Side.BUY, ONE / 1000, ONE));
+        }
+        assertThat(admin(0, "mass-cancel", "all", "--instrument", "DEC/BTC")).startsWith("1 orders are cancelled");
+    }
+
+    @Test
     void shouldCancelAndShowTheOrdersOfAFirm() {
         admin(0, "create-account", "7101");
         final String sub = admin(0, "sub-account", "7101", "Günlük").split(" ")[1];
