@@ -34,7 +34,8 @@ public final class RejectTable {
                 retry(
                         503,
                         reason,
-                        "the exchange has too many recent requests, or is at another limit: try again later");
+                        "the exchange has too many recent requests, is cancelling many orders in this symbol, or is at "
+                                + "another limit: try again later");
             case VALID_UNTIL_TOO_FAR, NOT_INITIALISED ->
                 retry(503, reason, "the exchange cannot accept requests now: send it again later");
             case NOT_AUTHORISED, NOT_PROVEN ->

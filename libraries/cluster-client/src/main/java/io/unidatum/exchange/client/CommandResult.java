@@ -15,7 +15,8 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * @param replayed true if this is the cached outcome of an earlier attempt.
  * @param orderId 0 if none.
  * @param filledQuantity filled over the order's life, 10<sup>-8</sup> base.
- * @param leavesQuantity still open, 10<sup>-8</sup> base.
+ * @param leavesQuantity still open, 10<sup>-8</sup> base. For a mass cancel, the number of orders that are left to its
+ *     slices.
  * @param filledNotional over the order's life, 10<sup>-8</sup> quote.
  * @param fee charged so far, 10<sup>-8</sup> quote.
  * @param firstSequence first event of the command, 0 if none.

@@ -25,7 +25,8 @@ final class Rejects {
                     case NOT_INITIALISED -> "the exchange is not set up yet: run 'exchange admin init' first";
                     case ALREADY_INITIALISED -> "the exchange is already set up";
                     case EXPIRED_COMMAND, VALID_UNTIL_TOO_FAR -> "it took too long: try again";
-                    case OVERLOADED, RATE_LIMITED -> "the exchange is at one of its limits: try again later";
+                    case OVERLOADED, RATE_LIMITED ->
+                        "the exchange is at one of its limits, or is still cancelling orders: try again later";
                     case UNKNOWN_ACCOUNT -> "there is no such account: create it with 'exchange admin create-account'";
                     case UNKNOWN_INSTRUMENT -> "there is no such instrument: see 'exchange admin show instruments'";
                     case UNKNOWN_ASSET -> "there is no such asset: create it with 'exchange admin create-asset'";

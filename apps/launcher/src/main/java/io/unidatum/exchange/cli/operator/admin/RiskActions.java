@@ -130,11 +130,26 @@ final class RiskActions {
                             .instrumentId(instrumentId)
                             .side(sides);
             final CommandResult result = apply(client, request);
+            if (result.leavesQuantity() != 0) {
+                awaitSlices(result.leavesQuantity());
+                return;
+            }
             final long cancelled = result.firstSequence() == 0 ? 0 : result.lastSequence() - result.firstSequence() + 1;
             out().println(cancelled + " orders are cancelled"
                     + (cancelled == 0 ? "" : " (sequence " + result.lastSequence() + ")"));
             if (!firm && number != 0) {
                 reportSubAccounts(number, instrumentId, sides);
+            }
+        }
+
+        /** Waits for a cancel that is executed in slices, so that its markets accept orders again when this returns. */
+        private void awaitSlices(final long orders) {
+            try {
+                final long sequence = MassCancelProgress.awaitEnd(state());
+                out().println(orders + " orders are cancelled (sequence " + sequence + ")");
+            } catch (final UserError ex) {
+                throw new UserError(orders + " orders are being cancelled and cannot trade, but their progress cannot "
+                        + "be read: " + ex.getMessage());
             }
         }
 
