@@ -13,6 +13,7 @@
  *   <li>Conditional orders and lists: {@code TriggerBook}, {@code TriggerCascade}, {@code Exits} and
  *       {@code StopLosses}.
  *   <li>Scheduled actions: {@code Deadlines} and {@code DueWork}.
+ *   <li>Cancelling many orders: {@code MassCancellation}, and {@code BulkCancellation} for sets that need slices.
  *   <li>Deduplication of retries: {@code Senders} by number, and {@code RequestStore} by request id.
  *   <li>Output: {@code JournalFramer}, the {@code *Events} classes and {@code ResponseWriter}.
  *   <li>Snapshots: {@code SnapshotWriter} and {@code SnapshotReader}.
