@@ -294,6 +294,21 @@ class PairedBackupsTest {
         exchange.postgres.execute("postgres", "DROP DATABASE before_restore WITH (FORCE)");
     }
 
+    @Test
+    void shouldLoadTheLedgersOfSeveralRestoresIntoOneDatabase() throws Exception {
+        final Path script = folder.resolve("restore/ledger.sql");
+        exchange.run(0, "restore", "latest", "--save-ledger", script);
+        exchange.postgres.execute("postgres", "CREATE DATABASE two_restores OWNER exchange");
+
+        exchange.postgres.execute("two_restores", Files.readString(script));
+        exchange.postgres.execute("two_restores", Files.readString(script));
+
+        try (Connection saved = exchange.postgres.connect("two_restores")) {
+            assertThat(Sql.number(saved, "SELECT count(*) FROM trades")).isEqualTo(2);
+        }
+        exchange.postgres.execute("postgres", "DROP DATABASE two_restores WITH (FORCE)");
+    }
+
     private String rehearse(final int exitCode) {
         return exchange.run(exitCode, "restore", "latest", "--rehearse", folder.resolve("scratch"));
     }

@@ -32,6 +32,18 @@ class LostRecordsTest {
     }
 
     @Test
+    void shouldNotSayThatNothingIsLostIfTheLedgerIsBehind() throws SQLException {
+        final StringWriter text = new StringWriter();
+
+        final long lost = new LostRecords(source, new PrintWriter(text)).print(RESTORED_SEQUENCE);
+
+        assertThat(lost).isPositive();
+        assertThat(text.toString())
+                .contains("PostgreSQL is at sequence 0, behind 43", "--node-dir")
+                .doesNotContain("nothing is lost");
+    }
+
+    @Test
     void shouldCountABatchThatWasSettledAheadOfTheLedger() throws SQLException {
         try (Connection connection = source.getConnection()) {
             assertThat(Sql.number(connection, LostRecords.LAST_EVENT)).isZero();

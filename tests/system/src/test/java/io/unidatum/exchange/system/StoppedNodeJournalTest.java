@@ -1,0 +1,72 @@
+package io.unidatum.exchange.system;
+
+import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.sbe.common.Side;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests reading the journal in a node's folder, which shows what a restore loses if the ledger lags. */
+class StoppedNodeJournalTest {
+    private static final long ONE = 100_000_000L;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldReadTheSameEventsFromTheFolderAsFromTheRunningNode() throws IOException {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(2);
+            trade(cluster);
+            await().until(() -> dump(cluster).stream().anyMatch(line -> line.contains("\"event\":\"Trade\"")));
+            final String until = "--until=" + cluster.node(0).health().lastSequenceOr(0);
+            final List<String> expected = dump(cluster, until);
+            final String nodeDir = "--node-dir=" + cluster.dataDir(0);
+            assertThat(dump(cluster, until, nodeDir)).isEqualTo(expected);
+
+            cluster.stop(0);
+
+            assertThat(dump(cluster, until, nodeDir)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnEmptyFolderForAJournalWithoutEvents() {
+        final Map<String, String> settings = Map.of("DATA_DIR", folder.toString());
+
+        assertThat(BackedUpExchange.run(settings, 1, "journal", "verify", "--member=0", "--node-dir=" + folder))
+                .contains("has no journal");
+    }
+
+    private static void trade(final ExchangeTestCluster cluster) {
+        try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+            ExchangeTestCluster.accept(
+                    gateway, TestCommands.limitOrder(FIRST_ACCOUNT, DEC_USD, Side.SELL, 100 * ONE, ONE));
+            ExchangeTestCluster.accept(
+                    gateway, TestCommands.limitOrder(FIRST_ACCOUNT + 1, DEC_USD, Side.BUY, 100 * ONE, ONE));
+        }
+    }
+
+    private List<String> dump(final ExchangeTestCluster cluster, final String... options) throws IOException {
+        final String port = Integer.toString(cluster.members().get(0).firstPort());
+        final Map<String, String> settings =
+                Map.of("DATA_DIR", folder.toString(), "CLUSTER_HOSTS", "127.0.0.1", "CLUSTER_BASE_PORT", port);
+        final Path output = folder.resolve("events.jsonl");
+        final Stream<String> command = Stream.of("journal", "dump", "--member=0", "--after=2", "--output=" + output);
+        BackedUpExchange.run(
+                settings, 0, Stream.concat(command, Stream.of(options)).toArray());
+        return Files.readAllLines(output);
+    }
+}
