@@ -67,7 +67,7 @@ public final class LostRecords {
      * Prints one line per record.
      *
      * @param sequence the sequence of the restored exchange's last event.
-     * @return the number of records; at least 1 if the database is ahead.
+     * @return the number of records; at least 1 if the database is ahead, or if it lags and so proves nothing.
      * @throws SQLException on a database error.
      */
     public long print(final long sequence) throws SQLException {
@@ -76,9 +76,16 @@ public final class LostRecords {
             connection.setReadOnly(true);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             final long stored = Sql.number(connection, POSITION);
-            if (stored <= sequence) {
+            if (stored < sequence) {
+                out.println("PostgreSQL is at sequence " + stored + ", behind " + sequence
+                        + ": it cannot show what is lost");
+                printJournalAdvice(sequence);
+                return 1;
+            }
+            if (stored == sequence) {
                 out.println(
                         "PostgreSQL is at sequence " + stored + ", not beyond " + sequence + ": nothing is lost there");
+                printJournalAdvice(sequence);
                 return 0;
             }
             out.println("PostgreSQL is at sequence " + stored + ", " + (stored - sequence) + " events beyond "
@@ -89,6 +96,11 @@ public final class LostRecords {
             }
             return Math.max(1, count);
         }
+    }
+
+    private void printJournalAdvice(final long sequence) {
+        out.println("Later events are only in the old nodes' folders: exchange journal dump --member NUMBER"
+                + " --node-dir FOLDER --after " + sequence);
     }
 
     private long print(final Connection connection, final Section section, final long sequence) throws SQLException {

@@ -38,13 +38,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restores nodes from a backup into empty folders. Use the same backup for every node.",
             "With --compare-with-postgres it changes nothing, and lists what PostgreSQL has beyond the backup.",
-            "Exit code of the comparison: 0 if nothing is lost, 1 if something is.",
+            "Exit code of the comparison: 0 if PostgreSQL ends with the backup, 1 if it is ahead or lags.",
             "Exit code of a rehearsal: 0 if it is clean, 1 if there are differences, 2 if it could not finish."
         },
         footer = {
             "",
             "Example: exchange restore latest --rehearse /scratch",
-            "'exchange manual backup#restore' has the whole procedure."
+            "'exchange manual backup#restore' has the command that restores a whole exchange."
         })
 public final class RestoreCommand extends DataCommand implements UsesRunningSettings {
     private static final Logger LOGGER = LoggerFactory.getLogger(RestoreCommand.class);

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code exchange journal}: the parent command of the actions that read the event journal. */
 @Command(
         name = "journal",
-        description = "Reads the event journal while the exchange runs.",
+        description = "Reads the event journal of a running exchange, or in a node's folder.",
         subcommands = {DumpCommand.class, VerifyCommand.class, FollowCommand.class})
 public final class JournalCommand implements Runnable {
     @Spec

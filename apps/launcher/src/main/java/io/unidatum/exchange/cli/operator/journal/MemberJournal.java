@@ -13,6 +13,7 @@ import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.health.NodeHealth;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
@@ -47,9 +48,26 @@ final class MemberJournal {
             description = "End with the frame of this sequence; default: the last one now")
     private Long until;
 
+    @Option(
+            names = "--node-dir",
+            paramLabel = "FOLDER",
+            description = "Read the files in this folder of the node, which need not be running")
+    private Path nodeDir;
+
     record Range(int memberId, long firstSequence, JournalPoint end) {}
 
     Range read(final JournalHandler handler) {
+        return nodeDir == null ? readNode(handler) : readFolder(handler);
+    }
+
+    private Range readFolder(final JournalHandler handler) {
+        final long from = after == null ? 0 : after;
+        final BoundedJournalHandler last = new BoundedJournalHandler(handler, until == null ? Long.MAX_VALUE : until);
+        final long first = new FolderJournal(nodeDir, from, last).read();
+        return new Range(memberId, first, first == 0 ? JournalPoint.ofSequence(from) : last.point());
+    }
+
+    private Range readNode(final JournalHandler handler) {
         final MemberEndpoints member = cluster.members().stream()
                 .filter(candidate -> candidate.memberId() == memberId)
                 .findFirst()

@@ -36,10 +36,13 @@ public final class PreviousLedger {
     private static final String SAVED_TABLES = """
             BEGIN;
             SET LOCAL ROLE pg_database_owner;
-            CREATE TABLE orders AS SELECT %s::bigint AS order_id;
-            CREATE TABLE trades AS SELECT %s::bigint AS trade_id;
-            CREATE TABLE accounts AS SELECT %s::bigint AS account_id;
-            CREATE TABLE withdrawals (withdrawal_id bigint, account_id bigint, address text, amount bigint);
+            CREATE TABLE IF NOT EXISTS orders (order_id bigint);
+            CREATE TABLE IF NOT EXISTS trades (trade_id bigint);
+            CREATE TABLE IF NOT EXISTS accounts (account_id bigint);
+            CREATE TABLE IF NOT EXISTS withdrawals (withdrawal_id bigint, account_id bigint, address text, amount bigint);
+            INSERT INTO orders VALUES (%s);
+            INSERT INTO trades VALUES (%s);
+            INSERT INTO accounts VALUES (%s);
             """;
     private static final String SAVED_WITHDRAWALS = """
             SELECT format('INSERT INTO withdrawals VALUES (%L, %L, %L, %L);',
@@ -97,7 +100,8 @@ public final class PreviousLedger {
 
     /**
      * Writes SQL that fills an empty database with everything that this class reads. A physical restore replaces the
-     * whole server, so the ledger itself cannot be kept under another name.
+     * whole server, so the ledger itself cannot be kept under another name. The scripts of several restores can be
+     * loaded into one database, since each may know ids and withdrawals that the others lack.
      */
     public void save(final PrintWriter script) throws SQLException {
         try (Connection connection = database.getConnection()) {
