@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
@@ -50,7 +51,8 @@ class LargeCommandTest implements JournalHandler {
     @Test
     void shouldKeepSessionsAndReadersDuringAMassCancel() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1, this::configure)) {
-            cluster.bootstrap(ACCOUNTS);
+            // Later versions slice this command. Their large auctions and firms' cancels are still one log entry.
+            cluster.bootstrap(ACCOUNTS, EncodingVersions.CAPACITY);
             final JournalAccess journal =
                     new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
             try (ClusterClient gateway = connect(cluster, cluster.gatewayKey());
