@@ -42,6 +42,13 @@ public final class ElectionTimeouts {
         ballotDoublings = Math.min(ballotDoublings + 1, MAX_BALLOT_DOUBLINGS);
     }
 
+    /** Makes the next ballot long enough for a vote that came this long after the last one began. */
+    void onLateVote(final long delayNs) {
+        while (ballotDoublings < MAX_BALLOT_DOUBLINGS && (electionTimeoutNs << ballotDoublings) <= delayNs) {
+            ballotDoublings++;
+        }
+    }
+
     void onJoinFailed() {
         joinDoublings = Math.min(joinDoublings + 1, MAX_JOIN_DOUBLINGS);
     }

@@ -34,6 +34,14 @@ class ElectionTimeoutsTest {
     }
 
     @Test
+    void shouldMakeTheNextBallotLongEnoughForALateVote() {
+        timeouts.onBallotFailed();
+        timeouts.onLateVote(1_200 * MS);
+
+        assertThat(timeouts.ballotNs()).isEqualTo(2_400 * MS);
+    }
+
+    @Test
     void shouldNeverKeepABallotOpenLongerThanAJoiningMemberWaits() {
         timeouts.onFlush(60_000 * MS);
         for (int i = 0; i < 100; i++) {
