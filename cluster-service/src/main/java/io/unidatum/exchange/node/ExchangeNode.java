@@ -52,6 +52,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -80,6 +81,7 @@ public final class ExchangeNode implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final AtomicLong progressReports = new AtomicLong();
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
     private final LeaderChange leaderChange = new LeaderChange(this::hurry);
@@ -161,7 +163,7 @@ public final class ExchangeNode implements AutoCloseable {
                 new StuckElection(TimeUnit.NANOSECONDS.toMillis(ctx.serviceJoinTimeoutNs) / WATCH_INTERVAL_MS);
         while (!ended.await(WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
             watch();
-            if (stuck.sample(electionTrace, health.facts().servicePosition())) {
+            if (stuck.sample(electionTrace, health.facts().servicePosition() + progressReports.get())) {
                 onFailure(new IllegalStateException(
                         "this node's service cannot join the new leader's log: the node must be restarted"));
             }
@@ -324,6 +326,7 @@ public final class ExchangeNode implements AutoCloseable {
                         ctx.isSnapshotHeld,
                         ctx.journalAwaitTimeoutNs),
                 facts -> onFacts(facts, consensus),
+                progressReports::incrementAndGet,
                 ctx.onSnapshotCapacity,
                 this::onFailure,
                 positions,

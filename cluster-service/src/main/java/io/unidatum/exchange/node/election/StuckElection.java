@@ -9,9 +9,7 @@ import java.util.Set;
  * silently run with one node fewer. A service that is merely waiting for the log times out on its own.
  */
 public final class StuckElection {
-    /**
-     * States that end quickly or advance the service's position, unless the module is stuck waiting for the service.
-     */
+    /** States that end quickly or in which the service makes progress, unless the module is stuck waiting for it. */
     private static final Set<String> WAITING = Set.of(
             ElectionState.FOLLOWER_CATCHUP_AWAIT.name(),
             ElectionState.FOLLOWER_LOG_AWAIT.name(),
@@ -21,7 +19,7 @@ public final class StuckElection {
 
     private final long maxSamples;
     private long step;
-    private long position;
+    private long progress;
     private long samples;
 
     /**
@@ -36,19 +34,19 @@ public final class StuckElection {
     /**
      * Samples the election's progress. Counting samples instead of time keeps a process pause from causing a timeout.
      *
-     * @param servicePosition the service's log position. It advances while the service executes the older commands that
-     *     it needs before it can join.
+     * @param serviceProgress a number that grows while the service executes the older commands that it needs before it
+     *     can join. It must grow within a long log entry too, because a restart would only begin that entry again.
      * @return true if the election is stuck.
      */
-    public boolean sample(final ElectionTrace trace, final long servicePosition) {
-        return sample(trace.state(), trace.steps(), servicePosition);
+    public boolean sample(final ElectionTrace trace, final long serviceProgress) {
+        return sample(trace.state(), trace.steps(), serviceProgress);
     }
 
-    boolean sample(final String state, final long newStep, final long newPosition) {
-        final boolean isWaiting = newStep == step && newPosition == position && WAITING.contains(state);
+    boolean sample(final String state, final long newStep, final long newProgress) {
+        final boolean isWaiting = newStep == step && newProgress == progress && WAITING.contains(state);
         samples = isWaiting ? samples + 1 : 0;
         step = newStep;
-        position = newPosition;
+        progress = newProgress;
         return samples >= maxSamples;
     }
 }

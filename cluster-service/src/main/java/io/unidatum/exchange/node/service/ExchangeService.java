@@ -354,6 +354,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     }
 
     private void onProgress(final long clusterTimeNs) {
+        ctx.onProgress().run();
         final UnsafeBuffer notice = new UnsafeBuffer(new byte[ProgressNotice.LENGTH]);
         ProgressNotice.encode(notice, clusterTimeNs);
         // A failed offer is not retried, because another notice follows.
