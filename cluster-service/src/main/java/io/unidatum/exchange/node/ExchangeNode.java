@@ -84,7 +84,7 @@ public final class ExchangeNode implements AutoCloseable {
     private final AtomicLong progressReports = new AtomicLong();
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
-    private final LeaderChange leaderChange = new LeaderChange(this::hurry);
+    private final LeaderChange leaderChange = new LeaderChange(this::hurry, this::announceLeaving);
     private final OperatorKeys operators = new OperatorKeys();
     private final StateQueries queries = new StateQueries();
     private final NodeHealthReporter health;
@@ -186,7 +186,7 @@ public final class ExchangeNode implements AutoCloseable {
         if (handsOver) {
             leaderChange.drain();
         }
-        closeConsensusModule(handsOver && peerWatch != null ? peerWatch::leave : () -> {});
+        closeConsensusModule(handsOver ? this::announceLeaving : () -> {});
         CloseHelper.quietCloseAll(statusServer, housekeeping);
         if (handsOver) {
             // Without the peer watch, followers detect the end of the log only from the driver's next heartbeat.
@@ -373,6 +373,12 @@ public final class ExchangeNode implements AutoCloseable {
         restoreMark.onNewTerm(base, lastSequence);
         if (wasStandby) {
             TakeOver.onNewTerm(ctx.dataDir, term, base, lastSequence, lastTimeNs);
+        }
+    }
+
+    private void announceLeaving() {
+        if (peerWatch != null) {
+            peerWatch.leave();
         }
     }
 

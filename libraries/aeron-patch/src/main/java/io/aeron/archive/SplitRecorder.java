@@ -65,7 +65,7 @@ final class SplitRecorder extends ArchiveConductor.Recorder {
 
     /**
      * Ends the archive if a write to the log takes as long as the media driver would tolerate on the conductor's
-     * thread. Otherwise a leader that can commit nothing would keep its role, because it still sends heartbeats.
+     * thread. The disk is then stuck rather than slow, and the member would otherwise wait for it indefinitely.
      */
     private void checkDisk() {
         if (logRecorder.busyNs() > writeTimeoutNs) {

@@ -1,8 +1,8 @@
 package io.aeron.cluster;
 
 /**
- * Operations with which an application can shorten a change of leader. They affect when an election starts, never who
- * may win it. Call them on the thread of the consensus module, between two duty cycles.
+ * Operations with which an application can shorten a change of leader. They affect when an election starts and who
+ * stands, never what it takes to win. Call them on the thread of the consensus module, between two duty cycles.
  */
 public interface FailoverControl {
     /** Returns all members with their last reported positions. The caller must not modify them. */
@@ -22,4 +22,10 @@ public interface FailoverControl {
 
     /** Starts an election as if the leader had ended its log, so that the ballot does not wait for its vote. */
     void electWithoutLeader();
+
+    /**
+     * Makes a leader end its log and leave the next election to the others: it neither stands nor votes for one
+     * heartbeat timeout. Blocks until the archive has stopped recording. There must be no election in progress.
+     */
+    void stepDown();
 }

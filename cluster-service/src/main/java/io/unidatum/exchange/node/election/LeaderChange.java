@@ -5,19 +5,24 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.FailoverControl;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.status.StreamCounter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.CountersReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Shortens failover by skipping waits in the election. It runs after each duty cycle of the consensus module, on that
- * module's thread; the public methods may be called from any thread. Raft's safety does not depend on this class: the
- * winner still needs a majority and the most up-to-date log.
+ * Starts an election as soon as the leader has ended or its disk holds up the cluster, and skips waits in it. It runs
+ * after each duty cycle of the consensus module, on that module's thread; the public methods may be called from any
+ * thread. Raft's safety does not depend on this class: the winner still needs a majority and the most up-to-date log.
  */
 public final class LeaderChange {
+    private static final Logger LOGGER = LoggerFactory.getLogger(LeaderChange.class);
+
     /** The maximum wait for the members' logs to converge, which saves a replication and a replay in the election. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
@@ -27,6 +32,7 @@ public final class LeaderChange {
     private static final long UNSEEN = Long.MIN_VALUE;
 
     private final Runnable hurry;
+    private final Runnable announceLeaving;
 
     /** The ids of members whose process exit has not been handled yet. */
     private final Queue<Integer> ended = new ConcurrentLinkedQueue<>();
@@ -39,21 +45,27 @@ public final class LeaderChange {
     private boolean isChanging;
     private long received = UNSEEN;
     private long noticedNs;
+    private volatile long handOvers;
+
+    /** Null unless this member leads and its election is closed. */
+    private LeaderLag lag;
 
     /**
      * Creates the failover helper.
      *
      * @param hurry wakes the node's threads and briefly shortens their sleeps.
+     * @param announceLeaving tells the other members to elect a leader without this one.
      */
-    public LeaderChange(final Runnable hurry) {
+    public LeaderChange(final Runnable hurry, final Runnable announceLeaving) {
         this.hurry = hurry;
+        this.announceLeaving = announceLeaving;
     }
 
     /** Installs the failover hooks in the context of a consensus module that has not started yet. */
     public ConsensusModule.Context prepare(final ConsensusModule.Context settings) {
         context = settings;
         return settings.random(new NominationOrder(settings.clusterMemberId(), () -> module.members()))
-                .clusterTimeConsumerSupplier(concluded -> time -> step());
+                .clusterTimeConsumerSupplier(concluded -> this::step);
     }
 
     /** Attaches to the started consensus module. Must be called before the clustered service starts. */
@@ -78,7 +90,12 @@ public final class LeaderChange {
         }
     }
 
-    private void step() {
+    /** How often this member has given up the leadership because of its disk. */
+    public long handOvers() {
+        return handOvers;
+    }
+
+    private void step(final long clusterTimeNs) {
         if (module == null || context.electionStateCounter().isClosed()) {
             return;
         }
@@ -96,12 +113,36 @@ public final class LeaderChange {
             state = newState;
             changedNs = System.nanoTime();
             isChanging = true;
+            lag = isLeading() ? new LeaderLag(context.clusterMemberId(), context.leaderHeartbeatTimeoutNs()) : null;
             hurry.run();
+        }
+        if (lag != null
+                && lag.sample(clusterTimeNs, module.publishedPosition(), module.recordedPosition(), module.members())) {
+            handOver();
         }
         if (isChanging) {
             // Several election steps wait for events that Aeron otherwise polls only every 10 ms.
             module.requestSlowTick();
             isChanging = System.nanoTime() - changedNs < POST_ELECTION_NS;
+        }
+    }
+
+    private boolean isLeading() {
+        return state == ElectionState.CLOSED.code()
+                && context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
+    }
+
+    private void handOver() {
+        final ConsensusModule.State moduleState = ConsensusModule.State.get(context.moduleStateCounter());
+        // A snapshot cannot begin before its entry is committed, so a stalled leader can remain in that state.
+        if (moduleState == ConsensusModule.State.ACTIVE || moduleState == ConsensusModule.State.SNAPSHOT) {
+            handOvers = handOvers + 1;
+            announceLeaving.run();
+            LOGGER.warn(
+                    "handing over: this node's disk is slower than the others': published={} recorded={}",
+                    module.publishedPosition(),
+                    module.recordedPosition());
+            module.stepDown();
         }
     }
 

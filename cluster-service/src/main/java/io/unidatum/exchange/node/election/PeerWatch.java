@@ -86,8 +86,8 @@ public final class PeerWatch implements AutoCloseable, Runnable {
     }
 
     /**
-     * Notifies the peers that this member's components have stopped. They treat it as a process exit, although the
-     * process runs a little longer.
+     * Notifies the peers that this member no longer leads, because it is closing or its disk is slow. They treat it as
+     * a process exit, although the process still runs. It may be called again in a later term.
      */
     public void leave() {
         isLeaving = true;
