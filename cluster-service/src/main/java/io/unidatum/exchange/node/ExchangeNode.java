@@ -10,6 +10,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.patch.AeronPatch;
 import io.unidatum.exchange.node.archive.PositionFile;
 import io.unidatum.exchange.node.archive.PositionFlush;
+import io.unidatum.exchange.node.disk.FlushTimes;
 import io.unidatum.exchange.node.disk.Housekeeping;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
@@ -85,6 +86,7 @@ public final class ExchangeNode implements AutoCloseable {
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
     private final LeaderChange leaderChange = new LeaderChange(this::hurry, this::announceLeaving);
+    private final FlushTimes flushTimes = new FlushTimes(System::nanoTime);
     private final OperatorKeys operators = new OperatorKeys();
     private final StateQueries queries = new StateQueries();
     private final NodeHealthReporter health;
@@ -246,6 +248,8 @@ public final class ExchangeNode implements AutoCloseable {
         PortCheck.check(ctx.endpoints());
         try {
             housekeepingWatchdog.measure(metrics);
+            flushTimes.measure(metrics);
+            leaderChange.measure(metrics);
             statusServer = StatusServer.launch(
                     ctx.endpoints().host(),
                     ctx.endpoints().statusPort(),
@@ -278,7 +282,13 @@ public final class ExchangeNode implements AutoCloseable {
         }
         threads = NodeThreads.of(ctx.idleStrategy, ctx.fileSyncLevel > 0, errors, electionTrace);
         mediaDriver = threads.launch(contexts.mediaDriver(threads::onLogReceived));
-        admission.admit(() -> archive = threads.launchArchive(contexts.archive()), this::startMember, this::onFailure);
+        admission.admit(this::startArchive, this::startMember, this::onFailure);
+    }
+
+    private Archive startArchive() {
+        archive = threads.launchArchive(
+                contexts.archive().writeListener(ConsensusModule.Configuration.logStreamId(), flushTimes));
+        return archive;
     }
 
     private void closeOnItsThread(final AutoCloseable component) {

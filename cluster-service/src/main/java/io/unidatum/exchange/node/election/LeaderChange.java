@@ -7,6 +7,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.FailoverControl;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.status.StreamCounter;
+import io.unidatum.exchange.runtime.Metrics;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -90,9 +91,12 @@ public final class LeaderChange {
         }
     }
 
-    /** How often this member has given up the leadership because of its disk. */
-    public long handOvers() {
-        return handOvers;
+    /** Registers the count of hand-overs. */
+    public void measure(final Metrics metrics) {
+        metrics.counter(
+                "exchange_node_slow_disk_hand_overs_total",
+                "Times that the node gave up the leadership because of its disk",
+                () -> handOvers);
     }
 
     private void step(final long clusterTimeNs) {

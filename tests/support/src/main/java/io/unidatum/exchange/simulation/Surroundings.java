@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.aeron.archive.Archive;
 import io.aeron.driver.Configuration;
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.node.disk.FlushTimes;
+import io.unidatum.exchange.node.election.LeaderChange;
 import io.unidatum.exchange.node.election.PeerWatch;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -68,6 +70,12 @@ public final class Surroundings {
 
     @Replaces(Watchdog.class)
     public static void measure(final Watchdog watchdog, final Metrics metrics) {}
+
+    @Replaces(FlushTimes.class)
+    public static void measure(final FlushTimes flushTimes, final Metrics metrics) {}
+
+    @Replaces(LeaderChange.class)
+    public static void measure(final LeaderChange leaderChange, final Metrics metrics) {}
 
     @Replaces(HttpClient.Builder.class)
     public static HttpClient build(final HttpClient.Builder builder) {
