@@ -35,6 +35,18 @@ class CsvFilesTest {
     }
 
     @Test
+    void ignoresBlankLinesAtTheEnd() throws IOException {
+        assertThat(messages(GOOD + "\n \n\r\n")).isEqualTo(messages(GOOD));
+    }
+
+    @Test
+    void namesTheFirstOfSeveralBlankLinesBetweenRows() {
+        assertThatThrownBy(() -> messages(GOOD + "\n\n" + GOOD))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("messages.csv line 2: ");
+    }
+
+    @Test
     void readsNothingFromAnEmptyFile() throws IOException {
         assertThat(messages("")).isEmpty();
     }
