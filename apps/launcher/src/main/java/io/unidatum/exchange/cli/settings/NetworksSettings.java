@@ -13,9 +13,17 @@ public final class NetworksSettings extends SettingGroup {
                     + "Ethereum; see 'exchange manual networks'")
     public Path file;
 
-    /** Loads the networks from NETWORKS_FILE. Returns an empty list if it is not set. */
+    /**
+     * Loads the networks from NETWORKS_FILE. Returns an empty list if it is not set.
+     *
+     * @throws UserError if the file is unreadable or invalid.
+     */
     public List<io.unidatum.exchange.network.NetworkSettings> load(final DataSettings data) {
-        return file == null ? List.of() : io.unidatum.exchange.network.file.NetworkFile.load(data.resolve(file));
+        try {
+            return file == null ? List.of() : io.unidatum.exchange.network.file.NetworkFile.load(data.resolve(file));
+        } catch (final IllegalArgumentException ex) {
+            throw new UserError(ex.getMessage());
+        }
     }
 
     /**

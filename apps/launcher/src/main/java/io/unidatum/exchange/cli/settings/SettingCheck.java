@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.SettingField;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public final class SettingCheck {
                         source.find(name).isPresent() || parsed.hasMatchedOption(SettingGroup.optionName(name)));
             }
             return Optional.empty();
-        } catch (final IllegalArgumentException ex) {
+        } catch (final IllegalArgumentException | UserError ex) {
             return Optional.of(ex.getMessage());
         }
     }

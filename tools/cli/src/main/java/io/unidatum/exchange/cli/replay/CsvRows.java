@@ -36,17 +36,21 @@ final class CsvRows implements AutoCloseable {
         records = parser.iterator();
     }
 
-    /** Returns the next row, or null at the end of the file. An empty last line is ignored. */
+    /** Returns the next row, or null at the end of the file. Blank lines at the end are ignored. */
     CSVRecord next() {
         try {
-            if (!records.hasNext()) {
-                return null;
+            CSVRecord firstBlank = null;
+            while (records.hasNext()) {
+                final CSVRecord record = records.next();
+                if (record.size() > 1 || !record.get(0).isEmpty()) {
+                    // A blank line between rows is an error, which the caller reports as too few columns.
+                    return firstBlank == null ? record : firstBlank;
+                }
+                if (firstBlank == null) {
+                    firstBlank = record;
+                }
             }
-            final CSVRecord record = records.next();
-            if (record.size() == 1 && record.get(0).isEmpty() && !records.hasNext()) {
-                return null;
-            }
-            return record;
+            return null;
         } catch (final UncheckedIOException | IllegalStateException ex) {
             throw new UserError(file + " cannot be read as CSV after line " + parser.getCurrentLineNumber() + ": "
                     + ex.getMessage());
