@@ -4,5 +4,6 @@ import "./overrides.ts";
 import "./requests.ts";
 import "./overtaking.ts";
 import "./streams.ts";
+import "./addresses.ts";
 import "./commands.ts";
 import "./asyncapi.ts";
