@@ -9,8 +9,10 @@ from typing import Any
 
 from websockets.asyncio import client as asyncio_client
 from websockets.sync import client as sync_client
+from websockets.uri import parse_uri
 
 from .base_session import BaseSession
+from .dialer import HEAD_START_SECONDS, dial
 
 # Three heartbeats.
 SILENCE_SECONDS = 45
@@ -56,8 +58,16 @@ class BlockingLink(Link):
     _process = 0
 
     async def connect(self) -> None:
-        # Later versions of websockets connect only as a context manager; disconnect() closes the socket.
-        self._socket = ExitStack().enter_context(sync_client.connect(self._url, **self._options))
+        address = parse_uri(self._url)
+        tcp = None if self._options["proxy"] else dial(address.host, address.port, self._options["open_timeout"])
+        if tcp:
+            tcp.settimeout(None)
+        try:
+            # Later versions of websockets connect only as a context manager; disconnect() closes the socket.
+            self._socket = ExitStack().enter_context(sync_client.connect(self._url, sock=tcp, **self._options))
+        except ValueError as cause:
+            # This is how websockets reports a redirect, which it cannot follow on a socket that it was given.
+            raise ConnectionError(str(cause)) from cause
         self._process = os.getpid()
 
     async def send(self, text: str) -> None:
@@ -87,7 +97,11 @@ class AsyncLink(Link):
     _socket: asyncio_client.ClientConnection | None = None
 
     async def connect(self) -> None:
-        self._socket = await asyncio_client.connect(self._url, **self._options)
+        options = dict(self._options)
+        # Other event loops, such as uvloop's, do not take this argument.
+        if isinstance(asyncio.get_running_loop(), asyncio.BaseEventLoop):
+            options["happy_eyeballs_delay"] = HEAD_START_SECONDS
+        self._socket = await asyncio_client.connect(self._url, **options)
 
     async def send(self, text: str) -> None:
         await self._open_socket().send(text)

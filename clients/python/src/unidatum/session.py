@@ -12,6 +12,7 @@ from urllib.parse import unquote, urlsplit
 
 from . import blocking
 from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
+from .dialer import HttpConnection, HttpsConnection
 from .errors import ExchangeError
 from .operation_options import options_for
 from .request import MAX_ATTEMPTS, MAX_RETRY_SECONDS, Request, back_off
@@ -101,15 +102,18 @@ class Session(BaseSession):
 
     def _connect(self) -> http.client.HTTPConnection:
         address = urlsplit(self.url)
-        kind = http.client.HTTPSConnection if address.scheme == "https" else http.client.HTTPConnection
+        connection: http.client.HTTPConnection
         if self.proxy:
+            kind = http.client.HTTPSConnection if address.scheme == "https" else http.client.HTTPConnection
             proxy = urlsplit(self.proxy)
             login = base64.b64encode(unquote(f"{proxy.username}:{proxy.password or ''}").encode()).decode()
             headers = {"Proxy-Authorization": f"Basic {login}"} if proxy.username else {}
             connection = kind(proxy.hostname or "", proxy.port or 80, timeout=self.timeout)
             connection.set_tunnel(address.netloc, headers=headers)
+        elif address.scheme == "https":
+            connection = HttpsConnection(address.netloc, timeout=self.timeout)
         else:
-            connection = kind(address.netloc, timeout=self.timeout)
+            connection = HttpConnection(address.netloc, timeout=self.timeout)
         try:
             connection.connect()
         except (OSError, http.client.HTTPException) as cause:

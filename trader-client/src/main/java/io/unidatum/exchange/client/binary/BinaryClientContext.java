@@ -201,7 +201,10 @@ public final class BinaryClientContext {
         return this;
     }
 
-    /** Timeout in ms, applied separately to connecting, to logging on and to starting to number commands. */
+    /**
+     * Timeout in ms, applied separately to connecting, to logging on and to starting to number commands. An address
+     * that is silent is left after at most 700 ms, unless no other has answered since it was last tried.
+     */
     public int connectTimeoutMs() {
         return connectTimeoutMs;
     }

@@ -12,7 +12,7 @@ final class Connector implements AutoCloseable {
 
     private final BinaryClientContext ctx;
     private final Handshake handshake;
-    private final AddressRotation addresses = new AddressRotation();
+    private final Dialer dialer = new Dialer();
 
     private volatile Wire latest;
     private volatile boolean isClosed;
@@ -50,7 +50,7 @@ final class Connector implements AutoCloseable {
         if (takeover != null) {
             throw takeover;
         }
-        final Wire wire = Wire.open(gateway, addresses.next(gateway), ctx.tls(), ctx.connectTimeoutMs());
+        final Wire wire = Wire.open(gateway, dialer, ctx.tls(), ctx.connectTimeoutMs());
         latest = wire;
         try {
             if (isClosed) {

@@ -43,7 +43,7 @@ public final class MarketDataClient implements AutoCloseable {
     private final TickerDecoder ticker = new TickerDecoder();
     private final SubscriptionStatusDecoder status = new SubscriptionStatusDecoder();
     private final Map<Topic, PublicBook> books = new HashMap<>();
-    private final AddressRotation addresses = new AddressRotation();
+    private final Dialer dialer = new Dialer();
     private final List<GatewayAddress> gateways;
     private final SSLContext tls;
     private final List<Topic> topics;
@@ -115,7 +115,7 @@ public final class MarketDataClient implements AutoCloseable {
     private void run() {
         for (int next = 0; !isClosed; next = (next + 1) % gateways.size()) {
             final GatewayAddress gateway = gateways.get(next);
-            try (Wire opened = Wire.open(gateway, addresses.next(gateway), tls, TIMEOUT_MS)) {
+            try (Wire opened = Wire.open(gateway, dialer, tls, TIMEOUT_MS)) {
                 wire = opened;
                 books.clear();
                 for (final Topic topic : topics) {

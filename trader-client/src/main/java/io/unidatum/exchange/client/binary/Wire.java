@@ -6,8 +6,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -35,13 +33,13 @@ final class Wire implements AutoCloseable {
     }
 
     /** Connects, with TLS if configured. The timeout also applies to every read until {@link #disableReadTimeout}. */
-    static Wire open(final GatewayAddress gateway, final InetAddress address, final SSLContext tls, final int timeoutMs)
+    static Wire open(final GatewayAddress gateway, final Dialer dialer, final SSLContext tls, final int timeoutMs)
             throws IOException {
         final Socket tcp = new Socket();
         try {
             tcp.setTcpNoDelay(true);
             tcp.setSendBufferSize(4 * BUFFER_LENGTH);
-            tcp.connect(new InetSocketAddress(address, gateway.port()), timeoutMs);
+            dialer.connect(tcp, gateway, timeoutMs);
             tcp.setSoTimeout(timeoutMs);
             if (tls == null) {
                 return new Wire(tcp, tcp);
