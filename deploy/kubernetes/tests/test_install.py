@@ -15,6 +15,7 @@ shift 2
 case "$*" in
     "get secret "*) cat "$CLUSTER/$3" 2>/dev/null || true ;;
     explain*) cat "$CLUSTER/fields" ;;
+    "get clusters."*) cat "$CLUSTER/image" ;;
     "patch --local "*) cat >/dev/null; echo exchange-node 100Gi ;;
     *volumeClaimTemplates*) cat "$CLUSTER/size" ;;
     "get persistentvolumeclaims "*) echo claim/0 claim/1 ;;
@@ -34,6 +35,7 @@ HELM = f"""#!/bin/bash
 [ "$1" = upgrade ] || exec {shutil.which("helm")} "$@"
 {shutil.which("helm")} template "${{@:3}}" | tee "$CLUSTER/manifests" \\
     | grep -c OnDelete | sed 's/^/upgrade /' >>"$CLUSTER/log"
+sed -n 's/^ *imageName: //p' "$CLUSTER/manifests" >>"$CLUSTER/images"
 """
 
 
@@ -45,7 +47,7 @@ class InstallTest(unittest.TestCase):
         (self.secrets / "bucket").mkdir(parents=True)
         for name in ("access-key-id", "secret-access-key"):
             (self.secrets / "bucket" / name).write_text("credential\n")
-        state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum"}
+        state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum", "image": ""}
         for name, text in {"kubectl": KUBECTL, "helm": HELM, **state}.items():
             (self.folder / name).write_text(text)
             (self.folder / name).chmod(0o700)
@@ -109,6 +111,16 @@ class InstallTest(unittest.TestCase):
         (self.folder / "fields").write_text("method number")
         self.assertEqual(self.install()[0], "")
         self.assertNotIn("failoverQuorum", (self.folder / "manifests").read_text())
+
+    def test_changes_the_image_of_postgres_after_its_parameters(self) -> None:
+        old = "ghcr.io/cloudnative-pg/postgresql:15"
+        new = f"{old}-standard-bookworm"
+        for running, applied in (old, [old, new]), (new, [new]):
+            with self.subTest(running):
+                (self.folder / "image").write_text(running)
+                (self.folder / "images").write_text("")
+                self.assertEqual(self.install()[0], "")
+                self.assertEqual((self.folder / "images").read_text().split(), applied)
 
     def test_cluster_test_refuses_to_run_without_a_context(self) -> None:
         (self.folder / "kubectl").write_text(f"#!/bin/sh\necho called >>{self.folder}/log")
