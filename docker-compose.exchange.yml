@@ -418,7 +418,7 @@ services:
   # The one way in: REST on 8000, the binary protocol on 8100 and FIX from 8200 on to the api-gateways, WebSocket on
   # 8765 to them and websocket-feed.
   load-balancer:
-    image: ${HAPROXY_IMAGE:-haproxy:2.6-bookworm}
+    image: ${HAPROXY_IMAGE:-haproxy:2.6-trixie}
     restart: unless-stopped
     init: true
     read_only: true
@@ -700,7 +700,7 @@ services:
       - ./deploy/postgres:/scripts:ro
 
   redis: &redis
-    image: ${REDIS_IMAGE:-redis:7.0-bookworm}
+    image: ${REDIS_IMAGE:-redis:7.2-bookworm}
     user: redis
     restart: unless-stopped
     init: true
@@ -768,7 +768,7 @@ services:
 
   # Development: PostgreSQL, Redis and the DeCoin node on their usual ports of this machine.
   host-ports:
-    image: ${HAPROXY_IMAGE:-haproxy:2.6-bookworm}
+    image: ${HAPROXY_IMAGE:-haproxy:2.6-trixie}
     restart: unless-stopped
     init: true
     read_only: true

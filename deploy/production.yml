@@ -82,7 +82,8 @@ services:
   load-balancer:
     entrypoint: [sh, /start.sh, /usr/local/etc/haproxy/haproxy.cfg, /tls/public.pem]
     environment:
-      TLS: ssl crt /tls/public.pem
+      # HAProxy 2.8 and later would offer HTTP/2, under which a cancel can overtake its order.
+      TLS: ssl crt /tls/public.pem alpn http/1.1
       BALANCER_MAX_CONNECTIONS: ${BALANCER_MAX_CONNECTIONS:-80000}
     deploy:
       resources:

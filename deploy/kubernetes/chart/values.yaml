@@ -90,7 +90,7 @@ processes:
     resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
 
 balancer:
-  image: haproxy:2.6-bookworm
+  image: haproxy:2.6-trixie
   replicas: 2
   connectionsPerAddress: 1000
   # Of each replica. Keep it above the sum of the gateways' limits.
@@ -106,8 +106,8 @@ postgres:
   # A server of your own, and the Secret with its authority's ca.crt. Without one CloudNativePG runs three.
   host: ""
   caSecret: ""
-  # The same major version as in the exchange's image, which dumps it and rehearses restores.
-  image: ghcr.io/cloudnative-pg/postgresql:15
+  # The same major version and Debian release as in the exchange's image, which dumps it and rehearses restores.
+  image: ghcr.io/cloudnative-pg/postgresql:15-standard-bookworm
   operatorNamespace: cnpg-system
   storage: 200Gi
   resources: {requests: {cpu: 2, memory: 4Gi}, limits: {memory: 4Gi}}
@@ -137,7 +137,7 @@ postgres:
   recovery: {enabled: false, target: {}}
 
 redis:
-  image: redis:7.0-bookworm
+  image: redis:7.2-bookworm
   resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 512Mi}}
 
 monitoring:

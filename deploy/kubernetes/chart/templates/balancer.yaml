@@ -35,7 +35,7 @@ spec:
           {{ include "exchange.confinedContainer" . }}
           resources: {{ toJson .Values.balancer.resources }}
           env:
-            - {name: TLS, value: ssl crt /tls/public.pem}
+            - {name: TLS, value: ssl crt /tls/public.pem alpn http/1.1}
             - {name: CONNECTIONS_PER_ADDRESS, value: {{ int .Values.balancer.connectionsPerAddress | quote }}}
             - {name: BALANCER_MAX_CONNECTIONS, value: {{ .Values.balancer.maxConnections | default 50000 | int | quote }}}
           ports: [{name: metrics, containerPort: 8405}]

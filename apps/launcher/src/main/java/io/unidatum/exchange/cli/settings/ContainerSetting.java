@@ -23,8 +23,8 @@ public record ContainerSetting(String name, String defaultText, String descripti
                     "POSTGRES_DATA",
                     "/var/lib/postgresql/data",
                     "Where that image keeps its data; /var/lib/postgresql from PostgreSQL 18"),
-            of("REDIS_IMAGE", "redis:7.0-bookworm", "Image of Redis and its Sentinels"),
-            of("HAPROXY_IMAGE", "haproxy:2.6-bookworm", "Image of the load balancer"),
+            of("REDIS_IMAGE", "redis:7.2-bookworm", "Image of Redis and its Sentinels"),
+            of("HAPROXY_IMAGE", "haproxy:2.6-trixie", "Image of the load balancer"),
             of(
                     "INNER_NETWORK",
                     "172.30.80",
