@@ -285,10 +285,9 @@ public final class ExchangeNode implements AutoCloseable {
         admission.admit(this::startArchive, this::startMember, this::onFailure);
     }
 
-    private Archive startArchive() {
+    private void startArchive() {
         archive = threads.launchArchive(
                 contexts.archive().writeListener(ConsensusModule.Configuration.logStreamId(), flushTimes));
-        return archive;
     }
 
     private void closeOnItsThread(final AutoCloseable component) {
