@@ -131,6 +131,9 @@ class NodeStartTest {
                         "exchange_node_role{component=\"node\",state=\"FOLLOWER\"} 0.0",
                         "exchange_node_sequence{component=\"node\"} 0.0",
                         "exchange_node_commit_position",
+                        "exchange_node_log_flush_seconds_count",
+                        "exchange_node_log_flush_pending_seconds",
+                        "exchange_node_slow_disk_hand_overs_total{component=\"node\"} 0.0",
                         "jvm_memory_used_bytes");
     }
 
