@@ -39,7 +39,8 @@ public final class PreviousLedger {
             CREATE TABLE IF NOT EXISTS orders (order_id bigint);
             CREATE TABLE IF NOT EXISTS trades (trade_id bigint);
             CREATE TABLE IF NOT EXISTS accounts (account_id bigint);
-            CREATE TABLE IF NOT EXISTS withdrawals (withdrawal_id bigint, account_id bigint, address text, amount bigint);
+            CREATE TABLE IF NOT EXISTS withdrawals
+                (withdrawal_id bigint, account_id bigint, address text, amount bigint);
             INSERT INTO orders VALUES (%s);
             INSERT INTO trades VALUES (%s);
             INSERT INTO accounts VALUES (%s);
