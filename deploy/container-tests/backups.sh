@@ -9,11 +9,31 @@ complete_backup() {
     done
 }
 
-# What PostgreSQL has beyond the backup is a failure to the command, but not here.
-lost_records() {
-    manual containers.md compare-with-postgres
-    [ $? = 1 ] && cat "$folder/lost"
+restore() { "$root/deploy/exchange" restore "$@"; }
+
+# Kills a restore, with all that it has started, once it has begun to replace the data.
+interrupt_restore() {
+    local pid
+    setsid "$root/deploy/exchange" restore latest --yes >"$folder/interrupted" 2>&1 &
+    pid=$!
+    until grep --quiet 'replacing the data' "$folder/interrupted"; do
+        kill -0 "$pid" || { cat "$folder/interrupted" && return 1; }
+        sleep 0.2
+    done
+    kill -KILL -- "-$pid"
+    wait "$pid"
+    cat "$folder/interrupted"
 }
+
+# trade NAME: opens the markets again, and trades. The offer may meet a bid of an earlier step.
+trade() {
+    check "$1" 'is open' "$root/deploy/exchange" operator admin resume all --reason restore
+    check "$1" '"status":"(new|filled)"' order 1001 sell 100
+    check "$1" '"status":"filled"' order 1002 buy 100
+}
+
+# kept_nodes: counts the folders that restores have left beside the first node's.
+kept_nodes() { compose run --rm --no-deps -T --entrypoint sh restore -c 'ls -d /nodes/0/node-0.before-restore-* | wc -l'; }
 
 rename_backup_secret() { compose run --rm --no-deps -T --entrypoint mv secrets "/secrets/backups/$1" "/secrets/backups/$2"; }
 
@@ -27,6 +47,9 @@ step_dumps() {
     check dumps 'Z$' eventually ls "$BACKUP_FOLDER"
     check dumps 'complete and unchanged' compose run --rm -T --volume "$BACKUP_FOLDER:/backups:ro" operator \
         restore latest --check --backup-folder /backups
+    check dumps 'Restored nodes and PostgreSQL' restore latest --yes
+    check dumps 'trades: [1-9]' sql
+    trade dumps
     compose rm --stop --force backups
     rename_backup_secret kept.key backup.key
 }
@@ -44,27 +67,36 @@ step_backup() {
 }
 
 step_restore() {
+    local -i kept
+    kept=$(kept_nodes 2>/dev/null)
     # The restored exchange will have forgotten them.
     check 'after backup' 'committed' commit 2
     check 'after backup' 'credited' deposit
     check 'after backup' 'completed' withdraw
     check restore-db 'is healthy' refuses "$root/deploy/exchange" restore-db latest
+    check restore 'Withdrawals requested.*: 1$' restore latest --check
+    check restore 'nothing was changed' refuses restore latest
     check down 'emov' make down
     check status 'no exchange runs' refuses make status
-    check restore 'Node 2 can start on /nodes/2/node-2' manual containers.md --node-dir
-    check restore 'halted' manual containers.md 'halt all'
-    check restore '^Withdrawals requested' lost_records
-    check dump 'CREATE DATABASE' manual containers.md pg_restore
-    check dump 'trades: [1-9]' sql
-    check restore-db 'PostgreSQL is restored' manual containers.md restore-db
-    check restore-db '^1$' commits
-    check restore 'CREATE DATABASE' manual containers.md 'restore /scratch/ledger.sql'
-    check restore 'Settlement has resumed' manual containers.md 'settlement adopt'
+    check restore 'Settlement has resumed' manual containers.md 'restore latest' '/--check/d; /resume all/d; s/latest/& --yes/'
+    check restore '^1$' commits
+    trade restore
     check restore 'credited' deposit
     check restore 'completed' withdraw
-    check restore '"status":"new"' order 1001 sell
     check restore '^synchronous' eventually standby_state
     check 'backup after restore' 'CLEAN' manual containers.md 'backups --once'
+
+    # This backup contains the first restore's exchange_before_restore. The ledger lags, and the command is killed halfway.
+    compose stop backups decoin-ledger decoin-ledger-2 2>/dev/null
+    check 'second restore' '"status":"new"' order 1001 sell 104
+    check 'second restore' 'which only the nodes have' interrupt_restore
+    check 'second restore' 'is unfinished' refuses make up
+    check 'second restore' 'continuing restore' restore latest
+    check 'second restore' "^$((kept + 2))\$" kept_nodes
+    trade 'second restore'
+    check 'second restore' 'completed' withdraw
+    check 'second restore' '^synchronous' eventually standby_state
+    check 'backup after second restore' 'CLEAN' manual containers.md 'backups --once'
 }
 
 # The primary's data is lost while the standby is stale, so only the archived WAL has the last commit.

@@ -1,0 +1,125 @@
+# shellcheck shell=bash
+# The steps of test-provision that restore the exchange, and replace the operator's machine.
+
+: "${folder:?}" "${site:?}"
+
+trade_count() { on host2 runuser -u postgres -- psql --dbname=exchange -At --command='SELECT count(*) FROM trades'; }
+has_trades() { [ "$(trade_count)" = "$1" ]; }
+# said TEXT: checks the output of the last command.
+said() { grep --quiet --extended-regexp "$1" "$folder/output" || fail "the output lacks: $1"; }
+serves() { curl --silent --fail --max-time 5 --cacert "$folder/tls.pem" --resolve "exchange.test:443:$1" https://exchange.test/health; }
+
+# Sets 'backup', and 'trades' to the number in it.
+back_up() {
+    trades=$(trade_count)
+    run operator 'exchange-backups backups --once; exchange-backups restore latest --check'
+    backup=$(sed -n 's/^Backup //p' "$folder/output" | tail -n 1)
+}
+
+# Nodes that had kept their data would give the ledger the lost trade again.
+trade_after_restore() {
+    admin resume all --reason restore
+    for i in 1 3; do wait_for 60 "host$i does not serve after the restore" serves "10.77.0.$i"; done
+    trade 10.77.0.1 10.77.0.3
+    run operator "$site/exchange reconcile"
+    wait_for 60 "the ledger does not have the backup's trades and the new one" has_trades $((trades + 1))
+    wait_for 300 "a process or a replica is missing after the restore" redundant
+}
+
+first_restore() {
+    local before
+    back_up
+    trade 10.77.0.1 10.77.0.3
+    wait_for 60 "the ledger does not have the trade" has_trades $((trades + 1))
+    before=$(majority)
+    run operator "$site/restore $backup --check"
+    said '^  Trades: 1$'
+    run operator "! $site/restore $backup"
+    said 'nothing was changed'
+    run operator "! $site/restore $backup-missing --yes"
+    said 'Nothing was changed'
+    [ "$(majority)" = "$before" ] || fail "a restore that was only checked, or refused, has stopped something"
+    run operator "$site/restore $backup --yes"
+    trade_after_restore
+    step "nodes and database are restored, and customers trade"
+}
+
+# This backup contains the first restore's exchange_before_restore. The ledger lags, and the command is killed halfway.
+second_restore() {
+    local host
+    back_up
+    for host in host2 host3; do run $host 'systemctl stop exchange@ledger'; done
+    trade 10.77.0.1 10.77.0.3
+    run operator "setsid $site/restore $backup --yes >restore.log 2>&1 & echo \$! >restore.pid"
+    wait_for 600 "the restore does not reach the data" on operator grep --quiet 'replacing the data' /root/restore.log
+    run operator 'kill -KILL -- "-$(cat restore.pid)"; cat restore.log'
+    said '^  Trade: 1$'
+    power_off host1
+    power_on host1
+    wait_for 120 "host1 does not boot" on operator ssh root@10.77.0.1 true
+    run host1 '[ "$(systemctl is-enabled exchange@node)" = masked ] && ! systemctl is-active exchange@node'
+    run operator "! $site/restore latest --postgres-only --yes"
+    said 'is unfinished'
+    run operator "$site/restore $backup"
+    said 'continuing restore'
+    trade_after_restore
+    for host in host1 host2 host3; do
+        run $host 'for data in /var/lib/exchange/node-? /var/lib/postgresql/*/main; do
+            [ "$(find "$data".before-restore-* -maxdepth 0 -not -empty | wc -l)" = 2 ]; done'
+    done
+    step "an interrupted second restore has listed what the ledger lacked, and both have kept the old data"
+}
+
+restore_postgres() {
+    back_up
+    trade 10.77.0.1 10.77.0.3
+    run operator "$site/restore $backup --postgres-only --until end --yes"
+    wait_for 60 "the restored ledger does not catch up" has_trades $((trades + 1))
+    wait_for 300 "a process or a replica is missing after the restore" redundant
+    step "PostgreSQL alone is restored, and has every trade"
+}
+
+# The test's certificate authority is lost with the operator's machine, which a real one would not be.
+replace_pebble() {
+    local sender
+    start_pebble
+    on operator cat /root/root.pem >"$folder/root.pem"
+    keytool -importcert -noprompt -alias new-root -file "$folder/root.pem" -keystore "$folder/authorities.p12" \
+        -storepass public 2>>"$folder/log"
+    for sender in sender1 sender2; do
+        on $sender sh -c 'cat >/etc/ssl/authorities.p12; systemctl restart exchange@webhooks' <"$folder/authorities.p12"
+    done
+}
+
+# Only what the manual says to keep elsewhere survives. A folder stands in for the off-site repository.
+new_operator() {
+    local repository=/var/lib/exchange/off-site
+    provision
+    said 'the only backups are on this machine'
+    run operator "sed -i 's|^process_settings:|&\n  backups: {BACKUP_REPOSITORY: $repository}|' $site/exchange.yml"
+    provision
+    ! grep --quiet 'the only backups' "$folder/output" || fail "provision warns although there is an off-site copy"
+    back_up
+    run operator "systemctl stop exchange@backups; mv $repository /srv/off-site"
+    on operator sh -c "tar -c /root/.ssh/id_* /srv/off-site $site/exchange.yml $site/secrets $site/*.deb" \
+        >"$folder/offline.tar" 2>>"$folder/log"
+    power_off operator
+    rm -rf "$folder/operator"
+    trade 10.77.0.1 10.77.0.3
+
+    boot_operator
+    replace_pebble
+    on operator tar -C / -x <"$folder/offline.tar"
+    run operator "apt-get install --no-upgrade restic
+        restic -r /srv/off-site -p $site/secrets/backups/backup.password restore latest --target /restored --tag exchange"
+    provision
+    trust /root/root.pem
+    wait_for 300 "the gate or another process is missing" redundant
+    wait_for 60 "Prometheus does not reach every process" monitored 17
+    trade 10.77.0.1 10.77.0.3
+    run operator 'chown -R exchange /restored
+        exchange-backups restore latest --backup-folder /restored/var/lib/exchange/backups --rehearse /var/lib/exchange/rehearsal'
+    said CLEAN
+    restore
+    step "a new operator's machine monitors, backs up, and reads the old one's off-site copy"
+}
