@@ -28,5 +28,6 @@
   register: made
   changed_when: made.stdout != ''
 
-- name: Write the operator's command
-  template: {src: exchange.j2, dest: "{{ folder }}/exchange", mode: "700"}
+- name: Write the operator's commands
+  template: {src: "{{ item }}.j2", dest: "{{ folder }}/{{ item }}", mode: "700"}
+  loop: [exchange, restore]

@@ -1,0 +1,91 @@
+# shellcheck shell=bash disable=SC2154
+# PostgreSQL's part of a restore on hosts: three servers under Patroni, or a pair. The first host gets the restored data,
+# and the others copy it from there.
+
+declare -A database_folder=() database_unit=()
+IFS=, read -r -a database_hosts <<<"$(setting POSTGRES_HOST '' | sed 's/:[0-9]*//g')"
+
+check_database_hosts() {
+    local host description
+    for host in "${database_hosts[@]}"; do
+        description=$(on "$host" root describe_database) || fail "$host does not answer, or has no PostgreSQL"
+        read -r database_version "database_unit[$host]" "database_folder[$host]" <<<"$description"
+        on "$host" postgres check_folder "${database_folder[$host]}"
+    done
+}
+
+uses_patroni() { [ "${database_unit[${database_hosts[0]}]}" = patroni ]; }
+
+# Sets 'primary'.
+find_primary() {
+    for primary in "${database_hosts[@]}"; do
+        [ "$(on "$primary" postgres psql -XAtc 'SELECT pg_is_in_recovery()' 2>/dev/null </dev/null)" != f ] || return 0
+    done
+    return 1
+}
+
+on_primary() { on "$primary" postgres "$@"; }
+
+# provision_script HOST NAME ARGUMENT...: runs one of provision's scripts, which hosts that were set up by hand lack.
+provision_script() { on "$1" root env SECOND_SITE=off bash -c "$(<"$deploy/provision/files/$2")" "${@:2}"; }
+
+stage_database_files() {
+    local host=${database_hosts[0]} data=$scratch/postgres
+    [ "$(in_scratch cat "$data/PG_VERSION")" = "$database_version" ] \
+        || fail "the backup is not one of PostgreSQL $database_version, which the hosts have"
+    # The settings of the backup's time would override today's.
+    in_scratch rm -f "$data/patroni.dynamic.json"
+    in_scratch sed -i '/^synchronous_standby_names/d' "$data/postgresql.auto.conf"
+    in_scratch tar -C "$data" -c . | on "$host" postgres stage_folder "${database_folder[$host]}"
+    for host in "${database_hosts[@]:1}"; do on "$host" postgres stage_empty_folder "${database_folder[$host]}"; done
+}
+
+# It refuses for as long as the leader key of a Patroni that has crashed is valid.
+forget_former_primary() {
+    printf 'exchange\nYes I am aware\n' \
+        | on "${database_hosts[0]}" root patronictl -c /etc/patroni/config.yml remove exchange >/dev/null
+}
+
+replace_database_files() {
+    local host
+    for host in "${database_hosts[@]}"; do on "$host" root hold_unit "${database_unit[$host]}"; done
+    for host in "${database_hosts[@]}"; do on "$host" postgres replace_folder "${database_folder[$host]}" "$1"; done
+    ! uses_patroni || await "etcd to forget the former primary" forget_former_primary
+}
+
+has_synchronous_standby() {
+    find_primary && [ -n "$(on_primary psql -XAtc "SELECT 1 FROM pg_stat_replication WHERE sync_state = 'sync'")" ]
+}
+
+start_database() {
+    local host
+    local -a empty=()
+    for host in "${database_hosts[@]}"; do
+        if on "$host" root test -s "${database_folder[$host]}/PG_VERSION"; then
+            on "$host" root release_unit "${database_unit[$host]}" always
+        else
+            empty+=("$host")
+        fi
+    done
+    await "PostgreSQL to have a primary" find_primary
+    for host in "${empty[@]}"; do
+        if uses_patroni; then
+            on "$host" root release_unit patroni always
+        else
+            on "$host" root systemctl --quiet unmask "${database_unit[$host]}"
+            provision_script "$host" exchange-postgres follow "$primary"
+        fi
+    done
+    if uses_patroni; then
+        await "a standby to copy the primary" has_synchronous_standby
+    elif ((${#database_hosts[@]} > 1)); then
+        provision_script "$primary" exchange-postgres await-standby "$(setting START_TIMEOUT_S 300)"
+    fi
+}
+
+# The backup has the passwords of its time.
+renew_passwords() {
+    local secrets=/var/lib/exchange/secrets
+    printf '%s\n' "$(<"$secrets/postgres.password")" "$(on "${node_hosts[0]}" root cat "$secrets/gateway.password")" \
+        | provision_script "$primary" postgres-roles
+}

@@ -1,0 +1,53 @@
+# shellcheck shell=bash disable=SC2154
+# Lists what the exchange has beyond a backup. PostgreSQL has it in readable form, but only as far as the ledger has got,
+# and in a disaster that may be anywhere. The rest is in the journal in the nodes' folders.
+
+# list_losses FOLDER: writes lost.txt and lost-events.jsonl there, and prints a summary. Sets 'ledger_sequence', which is
+# empty if PostgreSQL cannot be read.
+list_losses() {
+    mkdir -p "$1"
+    list_lost_records "$1/lost.txt"
+    list_lost_events "$1/lost-events.jsonl" $((${ledger_sequence:-0} > backup_sequence ? ledger_sequence : backup_sequence))
+}
+
+list_lost_records() {
+    # Its exit code is 1 both for a loss and for a failure.
+    exchange_restore "$backup" --compare-with-postgres >"$1" || true
+    ledger_sequence=$(sed -n 's/^PostgreSQL is at sequence \([0-9]*\),.*/\1/p' "$1")
+    echo
+    if [ -z "$ledger_sequence" ]; then
+        echo "WARNING: PostgreSQL cannot be read, so 'settlement adopt' will not know its ids and withdrawals."
+    elif ((ledger_sequence > backup_sequence)); then
+        echo "LOST: these records of PostgreSQL, which are listed in $1"
+        awk '/^[A-Z].*:$/ { title = $0 } /^  [0-9]+ rows?$/ { print "  " title " " $1 }' "$1"
+    else
+        echo "PostgreSQL has nothing beyond the backup: it is at sequence $ledger_sequence, the backup at $backup_sequence."
+    fi
+}
+
+# list_lost_events FILE SEQUENCE
+list_lost_events() {
+    local file=$1 after=$2 end furthest='' furthest_end=$2
+    local -i node unreadable=0
+    for ((node = 0; node < node_count; node++)); do
+        end=$(on_node "$node" read_journal verify --member "$node" --after "$after" \
+            | sed -n 's/^member .* to \([0-9]*\) position .*/\1/p') || end=
+        if [ -z "$end" ]; then
+            echo "WARNING: the journal of node $node cannot be read."
+            unreadable+=1
+        elif ((end > furthest_end)); then
+            furthest=$node furthest_end=$end
+        fi
+    done
+    : >"$file"
+    if [ -n "$furthest" ]; then
+        on_node "$furthest" read_journal dump --member "$furthest" --after "$after" >"$file"
+        echo "LOST: these events after sequence $after, which only the nodes have. They are listed in $file"
+        awk -F '"event":"' 'NF > 1 { count[substr($2, 1, index($2, "\"") - 1)]++ }
+            END { for (event in count) print "  " event ": " count[event] }' "$file" | sort
+    elif ((unreadable < node_count)); then
+        echo "No readable journal goes beyond sequence $after."
+    fi
+    # A majority of the nodes has each acknowledged command.
+    ((2 * unreadable < node_count)) || echo "WARNING: most journals are unreadable, so more may be lost than is listed."
+}
