@@ -164,7 +164,10 @@
 
           Customers: https://{{ public_name }}
           Operators: {{ folder }}/exchange admin --help
-          Keep a copy of {{ secrets }} offline: ledger/custody.seed in it is the exchange's DEC.
+          Keep a copy of {{ folder }} offline: it rebuilds this machine, and secrets/ledger/custody.seed is the exchange's DEC.
+          {% if not backup_settings.BACKUP_REPOSITORY | default('') %}
+          WARNING: the only backups are on this machine. Set BACKUP_REPOSITORY: see 'exchange manual backup#the-off-site-copy'.
+          {% endif %}
           {% if vault_host %}
           Also keep /var/lib/exchange/secrets/vault.seed of {{ vault_host }} offline: there is no other copy.
           {% endif %}
