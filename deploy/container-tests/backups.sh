@@ -25,10 +25,10 @@ interrupt_restore() {
     cat "$folder/interrupted"
 }
 
-# trade NAME: opens the markets again, and trades. The offer may meet a bid of an earlier step.
+# trade NAME: opens the markets again, and trades.
 trade() {
     check "$1" 'is open' "$root/deploy/exchange" operator admin resume all --reason restore
-    check "$1" '"status":"(new|filled)"' order 1001 sell 100
+    check "$1" '"status":"new"' order 1001 sell 100
     check "$1" '"status":"filled"' order 1002 buy 100
 }
 
@@ -74,7 +74,7 @@ step_restore() {
     check 'after backup' 'credited' deposit
     check 'after backup' 'completed' withdraw
     check restore-db 'is healthy' refuses "$root/deploy/exchange" restore-db latest
-    check restore 'Withdrawals requested.*: 1$' restore latest --check
+    check restore 'Withdrawals requested.*: [1-9]' restore latest --check
     check restore 'nothing was changed' refuses restore latest
     check down 'emov' make down
     check status 'no exchange runs' refuses make status

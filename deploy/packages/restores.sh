@@ -5,8 +5,8 @@
 
 trade_count() { on host2 runuser -u postgres -- psql --dbname=exchange -At --command='SELECT count(*) FROM trades'; }
 has_trades() { [ "$(trade_count)" = "$1" ]; }
-# said TEXT: checks the output of the last command.
-said() { grep --quiet --extended-regexp "$1" "$folder/output" || fail "the output lacks: $1"; }
+# printed TEXT: checks the output of the last command.
+printed() { grep --quiet --extended-regexp "$1" "$folder/output" || fail "the output lacks: $1"; }
 serves() { curl --silent --fail --max-time 5 --cacert "$folder/tls.pem" --resolve "exchange.test:443:$1" https://exchange.test/health; }
 
 # Sets 'backup', and 'trades' to the number in it.
@@ -33,11 +33,11 @@ first_restore() {
     wait_for 60 "the ledger does not have the trade" has_trades $((trades + 1))
     before=$(majority)
     run operator "$site/restore $backup --check"
-    said '^  Trades: 1$'
+    printed '^  Trades: 1$'
     run operator "! $site/restore $backup"
-    said 'nothing was changed'
+    printed 'nothing was changed'
     run operator "! $site/restore $backup-missing --yes"
-    said 'Nothing was changed'
+    printed 'Nothing was changed'
     [ "$(majority)" = "$before" ] || fail "a restore that was only checked, or refused, has stopped something"
     run operator "$site/restore $backup --yes"
     trade_after_restore
@@ -53,15 +53,15 @@ second_restore() {
     run operator "setsid $site/restore $backup --yes >restore.log 2>&1 & echo \$! >restore.pid"
     wait_for 600 "the restore does not reach the data" on operator grep --quiet 'replacing the data' /root/restore.log
     run operator 'kill -KILL -- "-$(cat restore.pid)"; cat restore.log'
-    said '^  Trade: 1$'
+    printed '^  Trade: 1$'
     power_off host1
     power_on host1
     wait_for 120 "host1 does not boot" on operator ssh root@10.77.0.1 true
     run host1 '[ "$(systemctl is-enabled exchange@node)" = masked ] && ! systemctl is-active exchange@node'
     run operator "! $site/restore latest --postgres-only --yes"
-    said 'is unfinished'
+    printed 'is unfinished'
     run operator "$site/restore $backup"
-    said 'continuing restore'
+    printed 'continuing restore'
     trade_after_restore
     for host in host1 host2 host3; do
         run $host 'for data in /var/lib/exchange/node-? /var/lib/postgresql/*/main; do
@@ -95,7 +95,7 @@ replace_pebble() {
 new_operator() {
     local repository=/var/lib/exchange/off-site
     provision
-    said 'the only backups are on this machine'
+    printed 'the only backups are on this machine'
     run operator "sed -i 's|^process_settings:|&\n  backups: {BACKUP_REPOSITORY: $repository}|' $site/exchange.yml"
     provision
     ! grep --quiet 'the only backups' "$folder/output" || fail "provision warns although there is an off-site copy"
@@ -119,7 +119,7 @@ new_operator() {
     trade 10.77.0.1 10.77.0.3
     run operator 'chown -R exchange /restored
         exchange-backups restore latest --backup-folder /restored/var/lib/exchange/backups --rehearse /var/lib/exchange/rehearsal'
-    said CLEAN
+    printed CLEAN
     restore
     step "a new operator's machine monitors, backs up, and reads the old one's off-site copy"
 }
