@@ -20,9 +20,8 @@ final class SnapshotCases {
     static AlarmCase differingState() {
         final SnapshotCases follower = new SnapshotCases();
         return AlarmCase.when("a flag in a follower's accounts changes", follower::changeState, "SnapshotsDiffer")
-                .follow(
-                        "the node in the minority reports 2",
-                        target -> target.prometheus().awaitResult("count(exchange_node_snapshot_mismatches == 2) == 1"))
+                .follow("the node in the minority reports 2", target -> target.prometheus()
+                        .awaitResult("count(exchange_node_snapshot_mismatches == 2) == 1"))
                 .follow("replace that node", follower::replace);
     }
 
