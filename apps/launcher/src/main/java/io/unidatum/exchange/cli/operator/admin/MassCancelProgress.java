@@ -14,8 +14,10 @@ import org.agrona.DirectBuffer;
 /** Reads from a node's reference data whether the slices of an operator's mass cancel are still being executed. */
 final class MassCancelProgress implements JournalHandler, SnapshotMessageHandler {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_STALL_S = 60;
 
     private long sequence;
+    private long time;
     private boolean isRunning;
 
     private MassCancelProgress() {}
@@ -23,12 +25,22 @@ final class MassCancelProgress implements JournalHandler, SnapshotMessageHandler
     /**
      * Waits until no mass cancel is in progress.
      *
+     * @param commandTime the cluster time of the cancel. It wrote no event, so only the time shows that a node has
+     *     executed it.
      * @return a sequence by which all their orders were cancelled.
-     * @throws UserError if the state cannot be read.
+     * @throws UserError if the state cannot be read, or stops advancing.
      */
-    static long awaitEnd(final StateSource state) {
+    static long awaitEnd(final StateSource state, final long commandTime) {
         MassCancelProgress progress = state.reference(MassCancelProgress::new);
-        while (progress.isRunning) {
+        long sequence = progress.sequence;
+        long advancedNs = System.nanoTime();
+        while (progress.isRunning || progress.time < commandTime) {
+            if (progress.sequence > sequence) {
+                sequence = progress.sequence;
+                advancedNs = System.nanoTime();
+            } else if (System.nanoTime() - advancedNs > TimeUnit.SECONDS.toNanos(MAX_STALL_S)) {
+                throw new UserError("the cluster has executed nothing for " + MAX_STALL_S + " s");
+            }
             if (Thread.currentThread().isInterrupted()) {
                 throw new UserError("interrupted");
             }
@@ -46,9 +58,9 @@ final class MassCancelProgress implements JournalHandler, SnapshotMessageHandler
             final int blockLength,
             final int version) {
         if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
-            sequence = new SnapshotHeaderDecoder()
-                    .wrap(buffer, offset, blockLength, version)
-                    .lastSequence();
+            final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder().wrap(buffer, offset, blockLength, version);
+            sequence = header.lastSequence();
+            time = header.time();
         } else if (templateId == PurgeStateDecoder.TEMPLATE_ID) {
             final PurgeStateDecoder purge = new PurgeStateDecoder().wrap(buffer, offset, blockLength, version);
             isRunning |= purge.coversBuys() == BooleanType.TRUE || purge.coversSells() == BooleanType.TRUE;
@@ -58,7 +70,7 @@ final class MassCancelProgress implements JournalHandler, SnapshotMessageHandler
     @Override
     public void onEvent(
             final long eventSequence,
-            final long time,
+            final long eventTime,
             final int templateId,
             final DirectBuffer buffer,
             final int offset,

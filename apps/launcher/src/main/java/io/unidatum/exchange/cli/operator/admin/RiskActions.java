@@ -131,7 +131,7 @@ final class RiskActions {
                             .side(sides);
             final CommandResult result = apply(client, request);
             if (result.leavesQuantity() != 0) {
-                awaitSlices(result.leavesQuantity());
+                awaitSlices(result.leavesQuantity(), result.time());
                 return;
             }
             final long cancelled = result.firstSequence() == 0 ? 0 : result.lastSequence() - result.firstSequence() + 1;
@@ -143,9 +143,9 @@ final class RiskActions {
         }
 
         /** Waits for a cancel that is executed in slices, so that its markets accept orders again when this returns. */
-        private void awaitSlices(final long orders) {
+        private void awaitSlices(final long orders, final long commandTime) {
             try {
-                final long sequence = MassCancelProgress.awaitEnd(state());
+                final long sequence = MassCancelProgress.awaitEnd(state(), commandTime);
                 out().println(orders + " orders are cancelled (sequence " + sequence + ")");
             } catch (final UserError ex) {
                 throw new UserError(orders + " orders are being cancelled and cannot trade, but their progress cannot "
