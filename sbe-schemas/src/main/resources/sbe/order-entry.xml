@@ -247,7 +247,7 @@
     </sbe:message>
     <sbe:message name="MassCancel" id="14" sinceVersion="1" description="Cancels the open orders of header.account that fit;
         an operator may give account 0 for every account's. Each makes an OrderCancelled event; the outcome covers no other event, so
-        lastSequence - firstSequence + 1 orders were cancelled. From encoding version 11 on, if account 0 covers more than 2,000
+        lastSequence - firstSequence + 1 orders were cancelled. From encoding version 11 on, if account 0 covers more than 20,000
         orders, the outcome has no events and its leavesQuantity is their number; they are cancelled in slices afterwards.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32" description="0: every instrument"/>

@@ -4,8 +4,8 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
  * Cancels the sets of orders that no firm's limit bounds: those that expire together, and those of an operator's mass
- * cancel for all accounts. From encoding version 11 on, a set that exceeds one slice is left to a {@link Purge} in each
- * of its instruments, so that no log entry holds up the other instruments for long.
+ * cancel for all accounts. From encoding version 11 on, a large set is left to a {@link Purge} in each of its
+ * instruments, so that no log entry holds up the other instruments for long.
  */
 final class BulkCancellation {
     private final ExchangeState state;
@@ -25,13 +25,13 @@ final class BulkCancellation {
         this.cancellation = cancellation;
     }
 
-    /** Cancels an order that has expired, or purges its instrument if a whole slice has already expired in this run. */
+    /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
     void expire(final EngineOrder order) {
         if (expiryRun != state.commandNumber) {
             expiryRun = state.commandNumber;
             expiredInRun = 0;
         }
-        if (exceedsSlice(++expiredInRun)) {
+        if (needsPurge(++expiredInRun)) {
             purges.begin(order.instrument);
         } else {
             execution.cancel(order, CancelReason.EXPIRED, null);
@@ -47,7 +47,7 @@ final class BulkCancellation {
     int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
         final OrderSelection selection = new OrderSelection(
                 state, order -> (instrument == null || order.instrument == instrument) && sides.contains(order));
-        if (!exceedsSlice(selection.size())) {
+        if (!needsPurge(selection.size())) {
             cancellation.cancel(selection.sortedIds(), CancelReason.OPERATOR);
             return 0;
         }
@@ -74,8 +74,8 @@ final class BulkCancellation {
         }
     }
 
-    private boolean exceedsSlice(final int orders) {
-        return orders > purges.sliceSize && state.hasGroups();
+    private boolean needsPurge(final int orders) {
+        return orders > purges.threshold && state.hasGroups();
     }
 
     private static void cover(final Purge purge, final OrderSides sides, final OrderSelection selection) {

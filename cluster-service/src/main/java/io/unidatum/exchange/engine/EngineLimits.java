@@ -26,7 +26,13 @@ final class EngineLimits {
     /** The default limit on a firm's open orders. */
     static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
-    /** The number of orders that a mass expiry or an operator's mass cancel for all accounts cancels at a time. */
+    /**
+     * The most orders that a mass expiry or an operator's mass cancel for all accounts cancels in one step. A purge
+     * makes its market refuse orders, so it is reserved for sets that would cause a noticeable pause.
+     */
+    static final int PURGE_THRESHOLD = 20_000;
+
+    /** The number of orders that purges cancel at a time. */
     static final int SLICE_SIZE = 2_000;
 
     /** The time by which a timed halt or auction is extended if it would end during a purge: 1 s. */

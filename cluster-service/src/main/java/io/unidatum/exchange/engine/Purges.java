@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 
 /** The purges in progress, in the order in which they take turns. */
 final class Purges {
-    /** Tests lower this, so that short histories have purges. */
+    /** Tests lower this and the slice size, so that short histories have purges. */
+    int threshold = EngineLimits.PURGE_THRESHOLD;
+
     int sliceSize = EngineLimits.SLICE_SIZE;
 
     private final Queue<Purge> queue = new ArrayDeque<>();

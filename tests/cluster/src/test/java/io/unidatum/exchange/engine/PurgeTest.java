@@ -23,6 +23,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests operators' mass cancels and mass expiries that are too large for one log entry. */
@@ -34,6 +35,11 @@ class PurgeTest {
     private final Market market = new Market();
     private final Exchange exchange = market.exchange;
     private final ExchangeStateMachine machine = exchange.machine;
+
+    @BeforeEach
+    void lowerTheThreshold() {
+        machine.state().purges.threshold = SLICE;
+    }
 
     @AfterEach
     void shouldHoldWhatOrdersNeed() {
@@ -57,7 +63,7 @@ class PurgeTest {
     }
 
     @Test
-    void shouldCancelAtOnceWhatFitsIntoASlice() {
+    void shouldCancelAtOnceUpToTheThreshold() {
         open(EncodingVersions.GROUPS, SLICE, limit(SELL, "1", "100"));
 
         final Response response = cancelAll(Side.NULL_VAL);

@@ -125,6 +125,7 @@ class StateMachineModelTest {
             inputs.draw("between", Histories.upTo(30)).forEach(exchange::step);
 
             final EngineUnderTest restored = new EngineUnderTest();
+            restored.machine.state().purges.threshold = sliceSize;
             restored.machine.state().purges.sliceSize = sliceSize;
             restored.restore(exchange.engine.snapshot());
             final int restoredAt = exchange.log.size();

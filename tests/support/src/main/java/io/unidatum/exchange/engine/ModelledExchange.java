@@ -89,8 +89,9 @@ final class ModelledExchange {
         operate(commands -> commands.setEncodingVersion(encodingVersion));
     }
 
-    /** Sets the number of orders in a slice of a purge. */
+    /** Sets both the threshold of purges and the size of their slices. */
     void sliceSize(final int orders) {
+        engine.machine.state().purges.threshold = orders;
         engine.machine.state().purges.sliceSize = orders;
         model.sliceSize(orders);
     }

@@ -46,7 +46,7 @@ final class ModelCancels {
         final Predicate<ModelOrder> fits = o -> (d.instrumentId() == 0 || o.instrument.id == d.instrumentId())
                 && (side == Side.NULL_VAL || o.side == side);
         final List<ModelOrder> fitting = state.orders(fits).toList();
-        if (everybody && exchange.purges.exceedsSlice(fitting.size())) {
+        if (everybody && exchange.purges.needsPurge(fitting.size())) {
             exchange.purges.cover(fitting, side);
             exchange.outcome.leaves = fitting.size();
             return;

@@ -37,7 +37,7 @@ final class ModelClock {
     private void expire() {
         Optional<ModelOrder> due = nextExpired();
         for (int count = 1; due.isPresent(); count++) {
-            if (exchange.purges.exceedsSlice(count)) {
+            if (exchange.purges.needsPurge(count)) {
                 exchange.purges.begin(due.get().instrument);
             } else {
                 exchange.matching.cancel(due.get(), CancelReason.EXPIRED);

@@ -74,8 +74,9 @@ public final class ModelExchange {
         purges.runSlice();
     }
 
-    /** Sets the number of orders in a slice, so that short histories can have purges. */
+    /** Sets the threshold of purges and the size of their slices, so that short histories can have purges. */
     public void sliceSize(final int orders) {
+        purges.threshold = orders;
         purges.sliceSize = orders;
     }
 

@@ -16,6 +16,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Models the mass expiries and operators' mass cancels that are carried out in slices. */
 final class ModelPurges {
+    int threshold = 20_000;
     int sliceSize = 2_000;
 
     private final List<ModelInstrument> turns = new ArrayList<>();
@@ -39,8 +40,8 @@ final class ModelPurges {
         return turns.isEmpty();
     }
 
-    boolean exceedsSlice(final int orders) {
-        return state.encodingVersion >= 11 && orders > sliceSize;
+    boolean needsPurge(final int orders) {
+        return state.encodingVersion >= 11 && orders > threshold;
     }
 
     void begin(final ModelInstrument instrument) {

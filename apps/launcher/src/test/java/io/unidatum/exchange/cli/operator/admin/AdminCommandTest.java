@@ -165,10 +165,14 @@ class AdminCommandTest {
 
     @Test
     void shouldCountAndAwaitAMassCancelThatTakesSeveralSlices() {
-        final int orders = 2_001;
+        final int orders = 20_001;
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             for (int i = 0; i < orders; i++) {
-                ExchangeTestCluster.accept(gateway, TestCommands.limitOrder(ACCOUNT + 1, 4, Side.BUY, ONE / 1000, ONE));
+                final TestCommands.Command order = TestCommands.limitOrder(ACCOUNT + 1, 4, Side.BUY, ONE / 1000, ONE);
+                // Waiting for every hundredth order, which includes the last, also waits for those before it.
+                if (i % 100 == 0 || !gateway.offer(order)) {
+                    ExchangeTestCluster.accept(gateway, order);
+                }
             }
 
             assertThat(admin(0, "mass-cancel", "all", "--instrument", "DEC/BTC"))
