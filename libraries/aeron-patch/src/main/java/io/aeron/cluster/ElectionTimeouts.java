@@ -76,6 +76,14 @@ public final class ElectionTimeouts {
         return heartbeatTimeoutNs + FLUSHES_PER_STEP * slowFlushNs;
     }
 
+    /**
+     * How long after the election no member counts as silent. A member that closes its election waits for its archive,
+     * which is still flushing the start of the log, so the allowance is what the ballots have needed for flushes.
+     */
+    long graceNs() {
+        return ballotNs() - electionTimeoutNs;
+    }
+
     /** How long a follower waits for an archive while it copies or joins the leader's log. */
     long joinNs() {
         return (heartbeatTimeoutNs << joinDoublings) + FLUSHES_PER_STEP * slowFlushNs;

@@ -20,6 +20,7 @@ class ElectionTimeoutsTest {
         assertThat(timeouts.ballotNs()).isEqualTo(150 * MS);
         assertThat(timeouts.leaderSilenceNs()).isEqualTo(1_000 * MS);
         assertThat(timeouts.joinNs()).isEqualTo(1_000 * MS);
+        assertThat(timeouts.graceNs()).isZero();
     }
 
     @Test
@@ -39,6 +40,7 @@ class ElectionTimeoutsTest {
         timeouts.onLateVote(1_200 * MS);
 
         assertThat(timeouts.ballotNs()).isEqualTo(2_400 * MS);
+        assertThat(timeouts.graceNs()).isEqualTo(2_250 * MS);
     }
 
     @Test
