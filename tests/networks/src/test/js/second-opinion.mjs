@@ -33,7 +33,11 @@ function signEthereum({ unsigned, secret }) {
 function signBitcoin({ psbt, secret }) {
   const key = Buffer.from(secret, "hex");
   const signer = { publicKey: ecc.pointFromScalar(key, true), sign: (hash) => ecc.sign(hash, key) };
-  return [bitcoin.Psbt.fromBase64(psbt).signAllInputs(signer).finalizeAllInputs().extractTransaction().toHex()];
+  const read = bitcoin.Psbt.fromBase64(psbt);
+  if (!read.data.inputs.every((input) => input.nonWitnessUtxo && input.witnessUtxo)) {
+    return ["an input lacks its previous transaction or its output"];
+  }
+  return [read.signAllInputs(signer).finalizeAllInputs().extractTransaction().toHex()];
 }
 
 const derive = ({ key, path }) => [HDNodeWallet.fromExtendedKey(key).derivePath(path).address];

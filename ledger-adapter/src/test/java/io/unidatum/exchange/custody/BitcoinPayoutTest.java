@@ -1,0 +1,105 @@
+package io.unidatum.exchange.custody;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.network.ScriptedNode;
+import io.unidatum.exchange.network.SyntheticBitcoin;
+import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests Bitcoin payments with a fake node that refuses transactions and prunes its blocks. */
+class BitcoinPayoutTest extends NetworkHarness {
+    private static final String FIRST = TestNetwork.bitcoinAddress(2);
+    private static final String SECOND = TestNetwork.bitcoinAddress(4);
+    private static final String COLD = TestNetwork.bitcoinAddress(3);
+    private static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+    private static final long SMALL_COIN = 1_000_000;
+
+    private final SyntheticBitcoin chain = new SyntheticBitcoin();
+    private ScriptedNode node;
+
+    @Override
+    void prepare() throws Exception {
+        chain.estimate(6);
+        node = new ScriptedNode(chain, Duration.ZERO);
+        settings = TestNetwork.bitcoin(
+                node.url(), "\"confirmations\": 1, \"replace_after_s\": 1, \"cold_address\": \"" + COLD + "\",");
+    }
+
+    @AfterEach
+    void stopNode() {
+        CloseHelper.close(node);
+    }
+
+    @Test
+    void shouldSpendTheCoinThatOnlyALostReplacementUsed() throws Exception {
+        vault.end(payWithALostReplacement());
+        vault.replace(folder.resolve("signed"), 0);
+        restart();
+
+        withdraw(BTC, SMALL_COIN / 2, SECOND);
+        mineUntil("2 2");
+        assertThat(chain.received(SECOND)).isEqualTo(SMALL_COIN / 2);
+        assertReconciled();
+    }
+
+    /** The vault has not seen the first withdrawal end, so it still refuses the small coin, which fits best. */
+    @Test
+    void shouldSelectAgainWithoutACoinThatTheVaultRefuses() throws Exception {
+        payWithALostReplacement();
+        fund(ONE);
+
+        withdraw(BTC, SMALL_COIN / 2, SECOND);
+        mineUntil("2 2");
+        assertThat(chain.received(SECOND)).isEqualTo(SMALL_COIN / 2);
+        assertThat(text("SELECT count(*) FROM network_coins WHERE spent_height IS NULL AND units = " + SMALL_COIN))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void shouldPutThePreviousTransactionIntoAColdReturnThoughItsBlockIsPruned() throws Exception {
+        final String previous = chain.mine(COLD, List.of(2 * ONE), 1);
+        runUntil("SELECT count(*) FROM network_coins", "1");
+        chain.prune();
+        assertThat(psbt(new ColdReturn(settings))).contains(previous);
+    }
+
+    /** Completes a withdrawal whose first version is mined after a replacement has added the small coin. */
+    private long payWithALostReplacement() throws Exception {
+        fund(ONE / 10 + 2_000, SMALL_COIN);
+        chain.refuseReplacements(true);
+        final long id = withdraw(BTC, ONE / 10, FIRST);
+        runUntil(chain::poolSize, 1);
+        chain.estimate(30);
+        runUntil(chain::mostInputsOffered, 2);
+        mineUntil("2");
+        assertThat(chain.received(FIRST)).isEqualTo(ONE / 10);
+        chain.estimate(6);
+        return id;
+    }
+
+    private void fund(final Long... coins) throws Exception {
+        chain.mine(new Addresses(settings).wallets().get(0), List.of(coins), 1);
+        runUntil("SELECT count(*) FROM network_coins WHERE units = " + coins[0], "1");
+    }
+
+    /** Mines the next payment, and waits for the withdrawals' states. */
+    private void mineUntil(final String states) throws Exception {
+        runUntil(chain::poolSize, 1);
+        chain.minePool();
+        runUntil(STATES, states);
+    }
+
+    private String psbt(final ColdReturn back) throws Exception {
+        final String text = back.unsigned(settings.coin(), BigInteger.valueOf(ONE), dataSource);
+        return HexFormat.of().formatHex(Base64.getDecoder().decode(text));
+    }
+}
