@@ -107,6 +107,20 @@ class JsonRpcTest {
     }
 
     @Test
+    void shouldRepeatAFailedRequestWithinABound() throws IOException {
+        final AtomicInteger failures = new AtomicInteger(3);
+        server.createContext("/path-key", exchange -> {
+            final boolean fails = failures.getAndDecrement() > 0;
+            write(exchange, fails ? 503 : 200, fails ? "" : "{\"result\":7}");
+        });
+        assertThat(node().call("getinfo").asInt()).isEqualTo(7);
+
+        failures.set(10);
+        assertRefused("HTTP 503");
+        assertThat(failures).hasValue(6);
+    }
+
+    @Test
     void shouldTellACallThatIsTooHeavyFromANodeThatIsDown() throws IOException {
         server.createContext("/path-key", exchange -> {
             final boolean isHeavy =

@@ -1,0 +1,134 @@
+package io.unidatum.exchange.network.ethereum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.ScriptedNode;
+import io.unidatum.exchange.network.TestNetwork;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks which replies of an Ethereum node count as evidence. */
+class NodeErrorsTest {
+    private static final String ALICE = "0x" + "a1".repeat(20);
+    private static final String BOB = "0x" + "b0".repeat(20);
+    private static final String BLOCK =
+            "{\"number\":\"0x9\",\"hash\":\"0x1\",\"timestamp\":\"0x1\",\"baseFeePerGas\":\"0x1\"}";
+
+    private volatile BiFunction<String, JsonNode, String> script;
+    private ScriptedNode node;
+    private NetworkSettings settings;
+    private NetworkAsset token;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new ScriptedNode(
+                (method, parameters, out) -> ScriptedNode.print(out, script.apply(method, parameters)), Duration.ZERO);
+        settings = TestNetwork.settings(List.of(node.url()), "");
+        token = settings.asset("USD");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"header not found", "missing trie node", "historical state is not available", "oops"})
+    void shouldNotTakeANodesErrorForAFreeze(final String message) {
+        script = (method, parameters) -> error(-32_000, message, "");
+        assertThatThrownBy(this::blocker).isInstanceOf(NodeException.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, execution reverted: header not found, 0x08",
+        "-32000, execution reverted, ''",
+        "-32000, invalid opcode: INVALID, ''",
+        "-32603, EVM error InvalidFEOpcode, ''",
+        "-32015, VM execution error., Reverted 0x"
+    })
+    void shouldTakeAFailedExecutionForAFreeze(final int code, final String message, final String data)
+            throws NodeException {
+        script = (method, parameters) -> error(code, message, data);
+        assertThat(blocker()).isPresent();
+        assertThat(node.calls()).isOne();
+    }
+
+    @Test
+    void shouldRepeatOnlyTheCallsOfABatchThatFailed() throws NodeException {
+        final Set<String> asked = ConcurrentHashMap.newKeySet();
+        script = (method, parameters) -> {
+            final String address = parameters.get(0).asText();
+            if (address.equals(ALICE)) {
+                return "\"0x1\"";
+            }
+            return asked.add(address) ? error(-32_000, "header not found", "") : "\"0x2\"";
+        };
+        assertThat(new EthereumBalances(node.url())
+                        .at(List.of(ALICE, BOB), settings.coin(), 9)
+                        .values())
+                .containsExactly(BigInteger.ONE, BigInteger.TWO);
+        assertThat(node.calls()).isEqualTo(3);
+    }
+
+    /** A payout that is refused is refunded, which an error that happens to hit only its simulation must not cause. */
+    @Test
+    void shouldNotBlameTheRecipientForANodesError() {
+        script = (method, parameters) ->
+                parameters.toString().contains(BOB) ? error(-32_000, "header not found", "") : "\"0x5208\"";
+        assertThatThrownBy(() -> new EthereumPayments(node.url())
+                        .payoutPrice(ALICE, BOB, settings.coin(), BigInteger.ONE, BigInteger.TEN.pow(18)))
+                .hasMessageContaining("header not found");
+    }
+
+    @Test
+    void shouldAcceptANodeThatIsOnlyIndexing() throws NodeException {
+        reportProgress("0x9", "0x9");
+        assertThat(new Ethereum(settings, node.url(), List.of()).chain()).isEqualTo("0x1");
+    }
+
+    /** While geth downloads the state, its current block is ahead of the latest one that it serves. */
+    @ParameterizedTest
+    @CsvSource({"0x9, 0xa", "0x20, 0x20", "0x0, 0x0"})
+    void shouldWaitForANodeThatIsBehind(final String current, final String highest) {
+        reportProgress(current, highest);
+        assertThatThrownBy(() -> new Ethereum(settings, node.url(), List.of()).chain())
+                .hasMessageContaining("still reading old blocks");
+    }
+
+    private void reportProgress(final String current, final String highest) {
+        script = (method, parameters) -> switch (method) {
+            case "eth_chainId" -> "\"" + Quantity.of(settings.chainId()) + "\"";
+            case "eth_syncing" ->
+                "{\"currentBlock\":\"%s\",\"highestBlock\":\"%s\",\"txIndexRemainingBlocks\":\"0x7\"}"
+                        .formatted(current, highest);
+            default -> BLOCK;
+        };
+    }
+
+    private Optional<String> blocker() throws NodeException {
+        return new TransferSimulation(node.url()).blocker(ALICE, BOB, token, BigInteger.ONE, 9);
+    }
+
+    /** Returns a null result that is followed by an error. */
+    private static String error(final int code, final String message, final String data) {
+        return "null,\"error\":{\"code\":%d,\"message\":\"%s\",\"data\":\"%s\"}".formatted(code, message, data);
+    }
+}
