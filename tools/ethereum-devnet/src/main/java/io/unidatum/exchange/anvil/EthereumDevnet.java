@@ -150,7 +150,7 @@ public final class EthereumDevnet implements AutoCloseable {
     }
 
     /** Calls one of the node's methods and returns its whole response. */
-    ObjectNode response(final String method, final Object... parameters) throws IOException {
+    public ObjectNode response(final String method, final Object... parameters) throws IOException {
         final ObjectNode request =
                 MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
         request.put("method", method).set("params", MAPPER.valueToTree(parameters));

@@ -32,7 +32,7 @@ public final class FaultyNode implements AutoCloseable {
     private static final int INVALID_REQUEST = -32_600;
     private static final int RESPONSE_TOO_LARGE = -32_003;
 
-    private final EthereumDevnet node;
+    private final Responder node;
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Long> calls = new ConcurrentHashMap<>();
@@ -40,6 +40,7 @@ public final class FaultyNode implements AutoCloseable {
     private final AtomicInteger throttled = new AtomicInteger();
     private final Map<Long, String> withdrawals = new ConcurrentHashMap<>();
     private volatile Set<Quirk> quirks = Set.of();
+    private volatile PassingErrors errors = PassingErrors.NONE;
     private volatile String throttledMethods = "";
     private volatile int maxBatch = Integer.MAX_VALUE;
     private volatile int maxResponse = Integer.MAX_VALUE;
@@ -60,11 +61,22 @@ public final class FaultyNode implements AutoCloseable {
     }
 
     public FaultyNode(final EthereumDevnet node) throws IOException {
+        this.node = (method, parameters) -> new Imitation(node, quirks).respond(method, parameters);
+        server = serve();
+    }
+
+    /** Serves any node, also one of Bitcoin. {@link #imitate} has no effect on it. */
+    public FaultyNode(final Responder node) throws IOException {
         this.node = node;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        server.start();
+        server = serve();
+    }
+
+    private HttpServer serve() throws IOException {
+        final HttpServer started = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        started.setExecutor(threads);
+        started.createContext("/", this::handle);
+        started.start();
+        return started;
     }
 
     public URI url() {
@@ -83,6 +95,11 @@ public final class FaultyNode implements AutoCloseable {
     /** Replaces the set of active quirks. */
     public void imitate(final Quirk... next) {
         quirks = Set.of(next);
+    }
+
+    /** Fails requests at random from now on, until this is called with {@link PassingErrors#NONE}. */
+    public void failAtRandom(final PassingErrors next) {
+        errors = next;
     }
 
     /** Responds with HTTP 429 to the next {@code count} requests that call a matching method. */
@@ -124,7 +141,7 @@ public final class FaultyNode implements AutoCloseable {
 
     /** Activates a fault; null clears it. */
     public void fault(final Fault next) throws IOException {
-        lastBlock = node.call("eth_blockNumber").asText();
+        lastBlock = node.respond("eth_blockNumber").path("result").asText();
         fault = next;
     }
 
@@ -154,10 +171,13 @@ public final class FaultyNode implements AutoCloseable {
                 exchange.sendResponseHeaders(429, -1);
                 return;
             }
-            final byte[] body = (request.isArray() ? respondToBatch(request) : respond(request, maxResponse))
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
+            final PassingErrors.Response response = errors.respond(
+                    request, () -> request.isArray() ? respondToBatch(request) : respond(request, maxResponse));
+            if (response != PassingErrors.Response.DROPPED) {
+                final byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(response.status(), body.length);
+                exchange.getResponseBody().write(body);
+            }
         }
     }
 
@@ -166,7 +186,7 @@ public final class FaultyNode implements AutoCloseable {
             return "["
                     + withId(
                             batch.get(0),
-                            Imitation.error(INVALID_REQUEST, "batch too large").toString()) + "]";
+                            Responder.error(INVALID_REQUEST, "batch too large").toString()) + "]";
         }
         final List<String> responses = new ArrayList<>();
         int room = maxResponse;
@@ -186,7 +206,7 @@ public final class FaultyNode implements AutoCloseable {
         return withId(
                 call,
                 response.length() > room
-                        ? Imitation.error(RESPONSE_TOO_LARGE, "response too large")
+                        ? Responder.error(RESPONSE_TOO_LARGE, "response too large")
                                 .toString()
                         : response);
     }
@@ -218,11 +238,9 @@ public final class FaultyNode implements AutoCloseable {
         }
         final ObjectNode reply;
         try {
-            reply = new Imitation(node, quirks)
-                    .respond(request.path("method").asText(), parameters)
-                    .retain("result", "error");
+            reply = node.respond(request.path("method").asText(), parameters).retain("result", "error");
         } catch (final IOException ex) {
-            return Imitation.error(Imitation.SERVER_ERROR, ex.getMessage()).toString();
+            return Responder.error(Responder.SERVER_ERROR, ex.getMessage()).toString();
         }
         addWithdrawal(reply.path("result"));
         return now != Fault.LIES

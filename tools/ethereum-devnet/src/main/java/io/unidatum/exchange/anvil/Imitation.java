@@ -1,5 +1,8 @@
 package io.unidatum.exchange.anvil;
 
+import static io.unidatum.exchange.anvil.Responder.SERVER_ERROR;
+import static io.unidatum.exchange.anvil.Responder.error;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -12,8 +15,6 @@ import java.util.Set;
 
 /** Responds to one JSON-RPC call as a node with {@link Quirk}s would. */
 final class Imitation {
-    static final int SERVER_ERROR = -32_000;
-
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int NO_SUCH_METHOD = -32_601;
     private static final int HISTORY_PRUNED = 4_444;
@@ -28,12 +29,6 @@ final class Imitation {
     Imitation(final EthereumDevnet node, final Set<Quirk> quirks) {
         this.node = node;
         this.quirks = quirks;
-    }
-
-    static ObjectNode error(final int code, final String message) {
-        final ObjectNode response = JSON.objectNode();
-        response.putObject("error").put("code", code).put("message", message);
-        return response;
     }
 
     /** The response, with either a result or an error. */
