@@ -28,10 +28,7 @@ final class ItemFailures {
 
     /** Whether there was no response, so that the next item would probably wait just as long. */
     static boolean isOutage(final NodeException failure) {
-        return switch (failure.kind()) {
-            case UNAVAILABLE, TIMEOUT, RATE_LIMITED -> !failure.isRefusal();
-            case TOO_LARGE, MALFORMED, ERROR -> false;
-        };
+        return failure.isOutage();
     }
 
     /**
@@ -51,7 +48,7 @@ final class ItemFailures {
         } catch (final NodeException ex) {
             final long pauseNs = TimeUnit.MILLISECONDS.toNanos(PAUSE_ROUNDS * session.context().roundMs);
             pausedUntilNs.put(item, System.nanoTime() + pauseNs);
-            if (isOutage(ex)) {
+            if (ex.isOutage()) {
                 throw ex;
             }
             session.waits(item, item + " is put off: " + ex.getMessage());

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The HTTP client for the vault. Calls block for a bounded time. Thread safe. */
 public final class VaultClient {
@@ -17,8 +18,10 @@ public final class VaultClient {
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int OK = 200;
-    private static final int REFUSED = 409;
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
+
+    /** The vault refuses a request with 409, and one that it does not understand, such as a newer action, with 400. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 409);
 
     private final BoundedHttpClient http;
     private final URI url;
@@ -37,7 +40,7 @@ public final class VaultClient {
     /**
      * Executes an action at the vault.
      *
-     * @throws NodeException if the vault does not respond, or refuses ({@link NodeException#isRefusal}).
+     * @throws NodeException if the vault does not respond, or refuses ({@link NodeException#isDefinite}).
      */
     public <T> List<T> call(final String action, final Object request, final Class<T> type) throws NodeException {
         try {
@@ -46,12 +49,9 @@ public final class VaultClient {
                     .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(request)))
                     .build());
             if (response.statusCode() != OK) {
-                throw new NodeException(
-                        "the vault does not sign: "
-                                + MAPPER.readTree(response.body())
-                                        .path("message")
-                                        .asText(),
-                        response.statusCode() == REFUSED);
+                final String message = "the vault does not sign: "
+                        + MAPPER.readTree(response.body()).path("message").asText();
+                throw REFUSALS.contains(response.statusCode()) ? NodeException.definite(message) : new NodeException(message);
             }
             return MAPPER.readerForListOf(type).readValue(response.body());
         } catch (final NodeException ex) {

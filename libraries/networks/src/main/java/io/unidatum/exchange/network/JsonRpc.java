@@ -9,11 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Calls a node's methods, alone or in batches. Batches shrink to what the node accepts, and calls that hit a rate limit
- * are repeated after a pause. Thread safe.
+ * or another passing failure are repeated after a pause, so every call must be idempotent. Thread safe.
  */
 public final class JsonRpc {
     static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -38,6 +39,7 @@ public final class JsonRpc {
     private static final long SHRUNK_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final RpcTransport transport;
+    private final RetryingTransport retrying;
     private final RequestBudget budget;
     private int shrunkSize = MAX_BATCH;
     private long shrunkAtNs;
@@ -61,6 +63,7 @@ public final class JsonRpc {
     public JsonRpc(final URI url, final Duration timeout) {
         budget = RequestBudget.of(url);
         transport = new RpcTransport(url, timeout, budget);
+        retrying = new RetryingTransport(transport);
     }
 
     /** Returns the node's host and port for messages. The rest of the URL may contain a password or an API key. */
@@ -126,7 +129,7 @@ public final class JsonRpc {
         while (replies == null) {
             try {
                 final long maxBytes = size > 1 || reader == TREE ? MAX_KEPT_BYTES : MAX_STREAMED_BYTES;
-                replies = transport.exchange(reader, calls.subList(0, size), maxBytes);
+                replies = retrying.exchange(reader, calls.subList(0, size), maxBytes);
             } catch (final NodeException ex) {
                 if (ex.kind() != Kind.RATE_LIMITED) {
                     checkAlive(ex, size, probe);
@@ -155,6 +158,10 @@ public final class JsonRpc {
         } catch (final NodeException ex) {
             if (ex.kind() != Kind.ERROR) {
                 throw ex;
+            }
+            if (ex.rpcError().flatMap(RpcError::rejection).equals(Optional.of(Broadcast.Outcome.TAKEN))) {
+                // A Bitcoin node without an index cannot look up a transaction that is in a block.
+                return;
             }
             final Reply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
             if (!found.succeeded() || found.result().isEmpty()) {

@@ -3,15 +3,18 @@ package io.unidatum.exchange.network;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A request to a node failed or returned an unusable response. The message never contains a secret. */
+/**
+ * A request to a node has no result. Callers decide what to do by its {@link ReplyClass}. The message never contains a
+ * secret.
+ */
 public final class NodeException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
     private final RpcError error;
-    private final boolean refusal;
+    private final ReplyClass replyClass;
 
-    /** The category of the failure. */
+    /** How the request failed. */
     public enum Kind {
         /** The connection failed, the node returned an HTTP error, or it is not ready. */
         UNAVAILABLE,
@@ -23,44 +26,76 @@ public final class NodeException extends IOException {
         TOO_LARGE,
         /** The response was not understood. */
         MALFORMED,
-        /** The node responded with a JSON-RPC error. */
+        /** The node responded with an error about this request. */
         ERROR
     }
 
+    /** Creates a passing failure of the whole node. */
     public NodeException(final String message) {
-        this(message, false);
+        this(message, Kind.UNAVAILABLE);
     }
 
-    /** Creates an exception. A refusal is a definite rejection of the request, as opposed to a transient failure. */
+    /** Creates a definite answer, or else a passing failure of the whole node. */
     public NodeException(final String message, final boolean refusal) {
-        this(message, Kind.UNAVAILABLE, null, refusal);
+        this(message, refusal ? Kind.ERROR : Kind.UNAVAILABLE, null, refusal ? ReplyClass.DEFINITE : ReplyClass.PASSING);
     }
 
+    /** Creates a passing failure of the whole node. */
     public NodeException(final String message, final Throwable cause) {
         this(message);
         initCause(cause);
     }
 
+    /** Creates a failure that is permanent if the response is too large, and otherwise passing. */
     public NodeException(final String message, final Kind kind) {
-        this(message, kind, null, false);
+        this(message, kind, null, kind == Kind.TOO_LARGE ? ReplyClass.PERMANENT : ReplyClass.PASSING);
     }
 
-    public NodeException(final String message, final RpcError error) {
-        this(message, Kind.ERROR, error, false);
+    NodeException(final String message, final RpcError error, final ReplyClass replyClass) {
+        this(message, Kind.ERROR, error, replyClass);
     }
 
-    private NodeException(final String message, final Kind kind, final RpcError error, final boolean refusal) {
+    private NodeException(final String message, final Kind kind, final RpcError error, final ReplyClass replyClass) {
         super(message);
         this.kind = kind;
         this.error = error;
-        this.refusal = refusal;
+        this.replyClass = replyClass;
+    }
+
+    public static NodeException definite(final String message) {
+        return new NodeException(message, null, ReplyClass.DEFINITE);
+    }
+
+    public static NodeException permanent(final String message) {
+        return new NodeException(message, null, ReplyClass.PERMANENT);
+    }
+
+    public ReplyClass replyClass() {
+        return replyClass;
+    }
+
+    public boolean isDefinite() {
+        return replyClass == ReplyClass.DEFINITE;
+    }
+
+    public boolean isPassing() {
+        return replyClass == ReplyClass.PASSING;
+    }
+
+    public boolean isPermanent() {
+        return replyClass == ReplyClass.PERMANENT;
+    }
+
+    /** Whether the node gave no response, so that the next request would probably wait just as long. */
+    public boolean isOutage() {
+        return kind == Kind.UNAVAILABLE || kind == Kind.TIMEOUT || kind == Kind.RATE_LIMITED;
     }
 
     public Kind kind() {
         return kind;
     }
 
-    /** The node's own error; present only for {@link Kind#ERROR}. */
+    /** The node's own JSON-RPC error, if it sent one. */
     public Optional<RpcError> rpcError() {
         return Optional.ofNullable(error);
     }
@@ -72,6 +107,6 @@ public final class NodeException extends IOException {
 
     /** Whether the request was definitely rejected, as opposed to failing transiently. */
     public boolean isRefusal() {
-        return refusal;
+        return isDefinite();
     }
 }

@@ -1,19 +1,120 @@
 package io.unidatum.exchange.network;
 
+import io.unidatum.exchange.network.Broadcast.Outcome;
 import java.io.Serializable;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The error object of a JSON-RPC response, with its texts shortened.
+ * The error object of a JSON-RPC response, with its texts shortened. Node implementations share few codes, so most
+ * errors are recognised by their wording. One that is not recognised is never evidence.
  *
  * @param code 0 if the node gave none.
  * @param data empty if the node gave none.
  */
 public record RpcError(int code, String message, String data) implements Serializable {
+    private static final int EXECUTION_REVERTED = 3;
+    private static final int ALREADY_IN_CHAIN = -27;
+    private static final int WARMING_UP = -28;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int LIMIT_EXCEEDED = -32_005;
-    private static final Pattern RATE = Pattern.compile("rate|request", Pattern.CASE_INSENSITIVE);
-    private static final Pattern SIZE = Pattern.compile("response.* too (large|big)", Pattern.CASE_INSENSITIVE);
+    private static final int NO_SUCH_METHOD = -32_601;
+
+    private static final Set<String> SIMULATIONS = Set.of("eth_call", "eth_estimateGas");
+    private static final Set<String> BROADCASTS = Set.of("eth_sendRawTransaction", "sendrawtransaction");
+
+    private static final Pattern RATE = anyOf("rate", "request");
+    private static final Pattern SIZE = anyOf("response.* too (large|big)");
+
+    /** Older tokens, such as USDT, end a transfer with an invalid instruction instead of a revert. */
+    private static final Pattern FAILED_EXECUTION = anyOf(
+            "\\brevert(ed)?\\b",
+            "\\bEVM error",
+            "(invalid|bad) ?(opcode|instruction|jump)",
+            "out ?of ?gas",
+            "gas required exceeds",
+            "stack ?(underflow|limit)",
+            "return data out of bounds");
+
+    private static final Pattern NO_SUCH_TRANSACTION =
+            anyOf("no such mempool", "no information available about transaction");
+    private static final Pattern ALREADY_KNOWN =
+            anyOf("already.?(known|imported|have|in.mempool)", "\\bknown transaction");
+    private static final Pattern UNDERPRICED = anyOf(
+            "underpriced",
+            "(fee|fee ?cap|price|gas) ?(is )?too ?low",
+            "less than block base fee",
+            "below (configured )?minimum",
+            "ReplacementNotAllowed",
+            "fee not met",
+            "insufficient (absolute )?(fee|priority)",
+            "under the required amount");
+    private static final Pattern CONFLICTING = anyOf(
+            "nonce (is )?too low",
+            "OldNonce",
+            "missingorspent",
+            "missing.inputs",
+            "mempool-conflict",
+            "already spent",
+            "orphan transaction");
+    private static final Pattern UNFUNDED = anyOf("insufficient ?funds", "upfront cost exceeds");
+
+    private static final Pattern NOT_SERVED =
+            anyOf("pruned", "historical state", "fee estimation disabled", "not enough blocks have been observed");
+    private static final Pattern NOT_READY = anyOf(
+            "(header|block).* not found",
+            "unknown block",
+            "out of range",
+            "missing trie node",
+            "time(d )?out",
+            "deadline",
+            "try again",
+            "busy",
+            "overloaded",
+            "unavailable",
+            "internal (server )?error",
+            "connection",
+            "upstream",
+            "syncing",
+            "indexing",
+            "pool (is )?full",
+            "nonce (is )?too high",
+            "too-long-mempool-chain");
+
+    /** Classifies the error as a reply to a method; empty if it is not recognised. */
+    Optional<ReplyClass> classify(final String method) {
+        // A contract can revert with any message, so a failed execution is ruled out before other wordings are tried.
+        if (code == EXECUTION_REVERTED || says(FAILED_EXECUTION)) {
+            return Optional.of(SIMULATIONS.contains(method) ? ReplyClass.DEFINITE : ReplyClass.PERMANENT);
+        }
+        if (says(NO_SUCH_TRANSACTION)
+                || BROADCASTS.contains(method) && rejection().isPresent()) {
+            return Optional.of(ReplyClass.DEFINITE);
+        }
+        if (code == NO_SUCH_METHOD || isSizeLimit() || says(NOT_SERVED)) {
+            return Optional.of(ReplyClass.PERMANENT);
+        }
+        return code == WARMING_UP || says(NOT_READY) ? Optional.of(ReplyClass.PASSING) : Optional.empty();
+    }
+
+    /** Returns what the error says about a transaction that was broadcast; empty if it is not recognised. */
+    Optional<Outcome> rejection() {
+        if (code == ALREADY_IN_CHAIN) {
+            return Optional.of(Outcome.TAKEN);
+        }
+        if (says(ALREADY_KNOWN)) {
+            // A node may also remember a transaction that it has dropped, so only a lookup proves that it has it.
+            return Optional.of(Outcome.UNKNOWN);
+        }
+        if (says(UNDERPRICED)) {
+            return Optional.of(Outcome.UNDERPRICED);
+        }
+        if (says(CONFLICTING)) {
+            return Optional.of(Outcome.CONFLICTING);
+        }
+        return says(UNFUNDED) ? Optional.of(Outcome.UNFUNDED) : Optional.empty();
+    }
 
     /** Whether the error reports a rate limit. The code must match, since a contract can revert with any message. */
     boolean isRateLimit() {
@@ -21,11 +122,16 @@ public record RpcError(int code, String message, String data) implements Seriali
                 || code == LIMIT_EXCEEDED && RATE.matcher(message).find();
     }
 
-    /**
-     * Whether the error reports an exceeded size limit. Node implementations share no code for this, so the message is
-     * matched. An unrecognised message only leads to a slower fallback.
-     */
+    /** Whether the error reports an exceeded size limit. An unrecognised message only leads to a slower fallback. */
     boolean isSizeLimit() {
         return SIZE.matcher(message).find();
+    }
+
+    private boolean says(final Pattern wording) {
+        return wording.matcher(message).find() || wording.matcher(data).find();
+    }
+
+    private static Pattern anyOf(final String... wordings) {
+        return Pattern.compile(String.join("|", wordings), Pattern.CASE_INSENSITIVE);
     }
 }

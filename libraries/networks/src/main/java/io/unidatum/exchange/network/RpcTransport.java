@@ -182,7 +182,9 @@ final class RpcTransport {
             return new Reply<>(envelope.result(), null);
         }
         final NodeException failure = new NodeException(
-                "the node at " + place() + " refuses " + call.method() + ": " + error.message(), error);
+                "the node at " + place() + " refuses " + call.method() + ": " + error.message(),
+                error,
+                error.classify(call.method()).orElse(ReplyClass.PASSING));
         if (isInBatch && error.isSizeLimit()) {
             // The limit applies to the whole batch, so the call may succeed in a smaller one.
             throw failure;

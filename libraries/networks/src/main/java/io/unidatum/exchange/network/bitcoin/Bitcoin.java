@@ -35,9 +35,6 @@ import java.util.regex.Pattern;
  * block format, wallet or transaction index.
  */
 public final class Bitcoin implements Network {
-    /** The error code for a transaction that is in a block, where a node without an index cannot look it up. */
-    private static final int ALREADY_IN_CHAIN = -27;
-
     private static final RpcCall PROBE = RpcCall.of("getblockcount");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
 
@@ -166,13 +163,7 @@ public final class Bitcoin implements Network {
     public void post(final String transaction) throws NodeException {
         final String id =
                 BitcoinReader.transaction(HexFormat.of().parseHex(transaction)).id();
-        try {
-            node.send("sendrawtransaction", transaction, RpcCall.of("getrawtransaction", id, 1));
-        } catch (final NodeException ex) {
-            if (ex.rpcError().filter(error -> error.code() == ALREADY_IN_CHAIN).isEmpty()) {
-                throw ex;
-            }
-        }
+        node.send("sendrawtransaction", transaction, RpcCall.of("getrawtransaction", id, 1));
     }
 
     private static int readPool(final JsonParser parser, final Consumer<String> ids) throws IOException {

@@ -58,8 +58,7 @@ public final class Ethereum implements Network {
             throw new NodeException("the node at " + node.place() + " is on the chain " + chainId + ", not "
                     + settings.chainId() + ": correct nodes or chain_id");
         }
-        final JsonNode syncing = node.call("eth_syncing");
-        if (!syncing.isBoolean() || syncing.asBoolean()) {
+        if (!isSynced()) {
             throw new NodeException("the node at " + node.place() + " is still reading old blocks");
         }
         try {
@@ -109,6 +108,20 @@ public final class Ethereum implements Network {
         final byte[] raw = HexFormat.of().parseHex(transaction.replaceFirst("^0x", ""));
         final String id = "0x" + HexFormat.of().formatHex(EthereumAddress.keccak(raw));
         node.send("eth_sendRawTransaction", transaction, RpcCall.of("eth_getTransactionByHash", id));
+    }
+
+    /**
+     * Whether the node has every block that it knows of. Geth also reports progress at the chain's head, while it
+     * indexes old transactions or state. Its current block can be one whose state it lacks, so the latest counts too.
+     */
+    private boolean isSynced() throws NodeException {
+        final JsonNode progress = node.call("eth_syncing");
+        if (!progress.hasNonNull("currentBlock") || !progress.hasNonNull("highestBlock")) {
+            return progress.isBoolean() && !progress.asBoolean();
+        }
+        final BigInteger current = Quantity.read(progress.path("currentBlock"))
+                .min(Quantity.read(header("latest").path("number")));
+        return current.signum() > 0 && current.compareTo(Quantity.read(progress.path("highestBlock"))) >= 0;
     }
 
     private JsonNode header(final String which) throws NodeException {

@@ -7,7 +7,6 @@ import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.network.RpcError;
 import java.math.BigInteger;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -17,9 +16,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs. Node
- * implementations report a failed execution with different codes and messages, so the cause is isolated with a control
- * call that differs in one respect, such as the recipient. Blocks for a bounded time. Thread safe.
+ * Prices and simulates payments on one EVM node. Gas is estimated each time, since forks change its costs. A failed
+ * execution does not say whose fault it is, so the cause is isolated with a control call that differs in one respect,
+ * such as the recipient. Blocks for a bounded time. Thread safe.
  */
 public final class EthereumPayments {
     /** A margin on gas estimates, since a contract may need more gas by the time the transaction is mined. */
@@ -63,7 +62,7 @@ public final class EthereumPayments {
     /**
      * Prices a transfer between the exchange's own addresses. The sender need not have the fee yet.
      *
-     * @throws NodeException with {@link NodeException#isRefusal} if it would fail.
+     * @throws NodeException that is definite if the transfer would fail.
      */
     public Price price(final String sender, final String recipient, final NetworkAsset asset, final BigInteger units)
             throws NodeException {
@@ -84,8 +83,8 @@ public final class EthereumPayments {
      * Prices a payment to a customer, and simulates it with that price and gas limit, which contracts can read.
      *
      * @param feeLimit the maximum total fee; a higher price is returned without a simulation.
-     * @throws NodeException with {@link NodeException#isRefusal} and a message for the customer if the recipient is at
-     *     fault. A frozen sender or a paused token is not a refusal.
+     * @throws NodeException that is definite, with a message for the customer, if the recipient is at fault; or
+     *     permanent if this sender cannot make the payment now, as when it is frozen or the token is paused.
      */
     public Price payoutPrice(
             final String sender,
@@ -106,7 +105,7 @@ public final class EthereumPayments {
 
     /**
      * Estimates the gas limit for replacing a signed payment. If the payment would now fail, returns the intrinsic gas,
-     * because it must still be mined to consume its nonce.
+     * because it must still be mined to consume its nonce. So it does if the node refuses to estimate the payment.
      */
     public long replacementGas(
             final String sender, final String recipient, final NetworkAsset asset, final BigInteger units)
@@ -115,8 +114,8 @@ public final class EthereumPayments {
         try {
             return payoutGas(call, baseline(call));
         } catch (final NodeException ex) {
-            if (!ex.isRefusal()) {
-                requireError(ex);
+            if (ex.isPassing()) {
+                throw ex;
             }
             return intrinsicGas(call);
         }
@@ -126,7 +125,7 @@ public final class EthereumPayments {
         final long gas = controlled(
                 () -> estimate(call.fields()), () -> estimate(baseline.call().fields()), failure -> REFUSED);
         if (gas > baseline.gas() * MAX_GAS_FACTOR) {
-            throw new NodeException("paying this address takes too much gas", true);
+            throw NodeException.definite("paying this address takes too much gas");
         }
         // The recipient may empty its token balance first, and writing to a zero balance costs more gas.
         return call.asset().contract() == null ? gas : Math.max(gas, baseline.gas());
@@ -138,14 +137,13 @@ public final class EthereumPayments {
             final Call toUnused = call.to(unusedAddress());
             return new Baseline(toUnused, estimate(toUnused.fields()));
         } catch (final NodeException ex) {
-            requireError(ex);
-            if (call.asset().contract() == null) {
-                throw ex;
+            if (ex.isPassing() || call.asset().contract() == null) {
+                throw ofControl(ex);
             }
             // Fall back to a self-transfer, because some tokens can be sent only to addresses on their issuer's
             // allowlist.
             final Call toSelf = call.to(call.sender());
-            return new Baseline(toSelf, estimate(toSelf.fields()));
+            return new Baseline(toSelf, control(() -> estimate(toSelf.fields())));
         }
     }
 
@@ -178,14 +176,14 @@ public final class EthereumPayments {
             throw new NodeException("the node at " + node.place() + " gives no result of a call", Kind.MALFORMED);
         }
         if (call.asset().contract() != null && result.asText().matches("0x0{64}")) {
-            throw new NodeException("the token's transfer returns false", new RpcError(0, "false", ""));
+            throw NodeException.definite("the token's transfer returns false");
         }
         return price;
     }
 
     /**
-     * Sends a request. If the node returns an error, sends the control request to rule out a general failure, and then
-     * retries once. A second error is reported as a refusal.
+     * Sends a request. If its execution fails, sends the control request to rule out a general failure, and then sends
+     * the request again, since the state may have changed in between. Only a second failed execution is definite.
      */
     private static <T> T controlled(
             final AsyncRequest.Request<T> request,
@@ -195,21 +193,29 @@ public final class EthereumPayments {
         try {
             return request.send();
         } catch (final NodeException ex) {
-            requireError(ex);
+            if (!ex.isDefinite()) {
+                throw ex;
+            }
         }
-        control.send();
+        control(control);
         try {
             return request.send();
         } catch (final NodeException ex) {
-            requireError(ex);
-            throw new NodeException(reason.apply(ex), true);
+            throw ex.isDefinite() ? NodeException.definite(reason.apply(ex)) : ex;
         }
     }
 
-    private static void requireError(final NodeException failure) throws NodeException {
-        if (failure.kind() != Kind.ERROR) {
-            throw failure;
+    private static <T> T control(final AsyncRequest.Request<T> request) throws NodeException {
+        try {
+            return request.send();
+        } catch (final NodeException ex) {
+            throw ofControl(ex);
         }
+    }
+
+    /** If an ordinary payment fails too, the question about the recipient remains unanswered. */
+    private static NodeException ofControl(final NodeException failure) {
+        return failure.isDefinite() ? NodeException.permanent(failure.getMessage()) : failure;
     }
 
     /** Returns a random address. Anyone could fund a fixed one, which would lower the baseline gas estimate. */

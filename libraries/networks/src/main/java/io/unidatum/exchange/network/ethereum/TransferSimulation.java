@@ -22,10 +22,9 @@ public final class TransferSimulation {
 
     /**
      * Simulates a transfer on the state of a recent block, and returns the reason for its failure; empty if it
-     * succeeds. Any RPC error counts as a failure, since node implementations word them differently. The caller should
-     * first read the sender's balance at that height, to confirm that the node has the state.
+     * succeeds.
      *
-     * @throws NodeException if the node does not respond, or its response is not understood.
+     * @throws NodeException if the node gives no definite answer, which says nothing about the token.
      */
     public Optional<String> blocker(
             final String sender,
@@ -43,7 +42,7 @@ public final class TransferSimulation {
                     ? Optional.empty()
                     : Optional.of("the token's transfer function returns false");
         } catch (final NodeException ex) {
-            if (ex.kind() != NodeException.Kind.ERROR) {
+            if (!ex.isDefinite()) {
                 throw ex;
             }
             return Optional.of(ex.getMessage());

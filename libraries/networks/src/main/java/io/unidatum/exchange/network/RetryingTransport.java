@@ -1,0 +1,67 @@
+package io.unidatum.exchange.network;
+
+import io.unidatum.exchange.network.NodeException.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Repeats the calls of a request that met a passing failure, within the bounds of {@link Retries}. An unrecognised
+ * error counts as passing at first, and as permanent if the node still repeats it at the end. Thread safe.
+ */
+record RetryingTransport(RpcTransport transport) {
+    /** See {@link RpcTransport#exchange}. */
+    <T> List<Reply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
+            throws NodeException {
+        final Retries retries = new Retries();
+        final List<Reply<T>> replies = new ArrayList<>(Collections.nCopies(calls.size(), null));
+        List<Integer> open = IntStream.range(0, calls.size()).boxed().toList();
+        while (true) {
+            final List<Reply<T>> latest;
+            try {
+                latest =
+                        transport.exchange(reader, open.stream().map(calls::get).toList(), maxBytes);
+            } catch (final NodeException ex) {
+                if (isWorthRepeating(ex, open.size()) && retries.awaitNext()) {
+                    continue;
+                }
+                throw ex;
+            }
+            final List<Integer> failed = new ArrayList<>();
+            for (int i = 0; i < open.size(); i++) {
+                final int index = open.get(i);
+                final Reply<T> reply = latest.get(i);
+                if (reply.succeeded() || !reply.failure().isPassing()) {
+                    replies.set(index, reply);
+                } else {
+                    replies.set(index, unanswered(calls.get(index), replies.get(index), reply));
+                    failed.add(index);
+                }
+            }
+            if (failed.isEmpty() || !retries.awaitNext()) {
+                return replies;
+            }
+            open = failed;
+        }
+    }
+
+    /**
+     * Timeouts, rate limits and size limits are left to {@link JsonRpc}, which sends smaller batches. So is a malformed
+     * response to a batch, since that is how some nodes reject a long one.
+     */
+    private static boolean isWorthRepeating(final NodeException failure, final int size) {
+        return failure.kind() == Kind.UNAVAILABLE || failure.kind() == Kind.MALFORMED && size == 1;
+    }
+
+    /** Returns the reply that stands unless a later attempt succeeds. {@code earlier} is null after the first. */
+    private static <T> Reply<T> unanswered(final RpcCall call, final Reply<T> earlier, final Reply<T> latest) {
+        final Optional<RpcError> error = latest.failure().rpcError();
+        final boolean isRepeated =
+                earlier != null && earlier.failure().rpcError().equals(error);
+        return isRepeated && error.orElseThrow().classify(call.method()).isEmpty()
+                ? Reply.failed(new NodeException(latest.failure().getMessage(), error.get(), ReplyClass.PERMANENT))
+                : latest;
+    }
+}
