@@ -1,7 +1,6 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
-import io.unidatum.exchange.decoin.node.NodeException;
 import io.unidatum.exchange.decoin.node.NodeValidator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class NodeSurvey {
     private static final long INTERVAL_MS = TimeUnit.MINUTES.toMillis(10);
-    private static final int NOT_FOUND = 404;
 
     private final DecoinNodeClient client;
     private final WalletBook book;
@@ -76,7 +74,7 @@ final class NodeSurvey {
                     .orElse(SettlementContext.STOCK_BLOCK_CAP);
             advice = advise(found.join(), others.join());
         } catch (final CompletionException ex) {
-            if (ex.getCause() instanceof NodeException response && response.status() == NOT_FOUND) {
+            if (DecoinNodeClient.failure(ex).isDefinite()) {
                 carries = SettlementContext.STOCK_BLOCK_CAP;
             } else {
                 nextMs = nowMs + retryMs;

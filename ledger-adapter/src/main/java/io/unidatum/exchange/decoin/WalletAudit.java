@@ -4,8 +4,8 @@ import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
 import io.unidatum.exchange.decoin.ExternalFlows.Inflow;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.FloatStep;
-import io.unidatum.exchange.decoin.node.NodeException;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
+import io.unidatum.exchange.network.NodeException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -158,7 +158,7 @@ final class WalletAudit {
                 }
             } catch (final CompletionException ex) {
                 isRoundGood = false;
-                onBalanceFailure(wallet, ex.getCause());
+                onBalanceFailure(wallet, DecoinNodeClient.failure(ex));
             }
         }
         balances.clear();
@@ -167,9 +167,9 @@ final class WalletAudit {
     }
 
     /** Handles a failed balance request. The node returns HTTP 500 for an address whose balance is negative. */
-    private void onBalanceFailure(final Wallet wallet, final Throwable cause) {
+    private void onBalanceFailure(final Wallet wallet, final NodeException cause) {
         guard.recheck(wallet.name() + " wallet " + wallet.address() + ": " + cause);
-        if (cause instanceof NodeException) {
+        if (!cause.isOutage()) {
             LOGGER.warn("wallet={} address={} no balance: {}", wallet.name(), wallet.address(), cause.getMessage());
         }
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.decoin.gate;
 
+import io.unidatum.exchange.decoin.node.NodeResponses;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -52,7 +53,7 @@ final class GateRecords implements AutoCloseable {
      */
     record Posted(long timestamp, long atMs, int status, String response) {
         boolean isRefused() {
-            return status >= 400;
+            return NodeResponses.isRefusal(status);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.unidatum.exchange.decoin.gate;
 
+import io.unidatum.exchange.decoin.node.NodeResponses;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** The gate's blocking client for the node. It never retries. Thread safe. */
@@ -41,8 +43,9 @@ final class GatedNode {
 
     /** Whether the node has a transfer, pending or in a block. */
     boolean knows(final String id) throws IOException {
-        final int status = get("/transaction/" + id).status();
-        if (status != 200 && status != 404) {
+        final GateResponse response = get("/transaction/" + id);
+        final int status = response.status();
+        if (status != 200 && !NodeResponses.isNotFound(status, new String(response.body(), StandardCharsets.UTF_8))) {
             throw new IOException("the node returned " + status + " for a transfer lookup");
         }
         return status == 200;

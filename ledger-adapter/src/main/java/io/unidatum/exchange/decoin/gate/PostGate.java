@@ -3,6 +3,7 @@ package io.unidatum.exchange.decoin.gate;
 import io.unidatum.exchange.decoin.CrashPoints;
 import io.unidatum.exchange.decoin.CrashPoints.GateStep;
 import io.unidatum.exchange.decoin.node.GateCode;
+import io.unidatum.exchange.decoin.node.NodeResponses;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Set;
@@ -134,7 +135,7 @@ final class PostGate {
             final GateResponse response = node.post(transfer);
             posts.incrementAndGet();
             crashPoints.at(GateStep.ANSWERED);
-            if (response.status() < 500) {
+            if (response.status() == 200 || NodeResponses.isRefusal(response.status())) {
                 record(transfer, response);
             }
             crashPoints.at(GateStep.OUTCOME_RECORDED);

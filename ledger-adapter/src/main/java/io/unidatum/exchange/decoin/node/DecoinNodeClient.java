@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import java.net.ConnectException;
@@ -17,15 +18,13 @@ import java.util.concurrent.Executors;
 
 /**
  * An asynchronous HTTP client for a DeCoin node. Every future completes within a bounded time: a request's timeout,
- * plus one second for a post through the gate. The client never retries; the caller decides whether to repeat a post,
- * after a lookup by id. Reads fail if there is no response or an invalid one ({@link NodeException}). Thread safe.
+ * plus one second for a post through the gate, or a few for a read that is repeated. A post is never repeated; the
+ * caller decides that, after a lookup by id. Reads fail with a {@link NodeException}. Thread safe.
  */
 public final class DecoinNodeClient implements AutoCloseable {
     private static final int THREADS = 2;
     private static final int OK = 200;
-    private static final int FIRST_REFUSAL = 400;
     private static final int NOT_FOUND = 404;
-    private static final int FIRST_ERROR = 500;
     private static final long GRACE_MS = 1_000;
 
     /** The node returns the whole history of an address in one response. */
@@ -37,6 +36,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     private final GateAccess gate;
     private final ExecutorService executor;
     private final BoundedHttpClient http;
+    private final NodeReads reads;
     private volatile long token;
     private volatile long greatestToken;
 
@@ -70,6 +70,14 @@ public final class DecoinNodeClient implements AutoCloseable {
         final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
         limits.executor = executor;
         http = new BoundedHttpClient(limits);
+        reads = new NodeReads(http, this.url);
+    }
+
+    /** Returns the classified cause of a failed read. Any other failure counts as passing. */
+    public static NodeException failure(final CompletionException ex) {
+        return ex.getCause() instanceof NodeException failure
+                ? failure
+                : new NodeException(String.valueOf(ex.getCause()), ex.getCause());
     }
 
     /** The node's URL without a trailing slash. */
@@ -176,9 +184,8 @@ public final class DecoinNodeClient implements AutoCloseable {
             if (status == OK) {
                 return new PostOutcome(PostOutcome.Kind.ACCEPTED, "");
             }
-            final boolean refused = status >= FIRST_REFUSAL && status < FIRST_ERROR;
             return new PostOutcome(
-                    refused ? PostOutcome.Kind.REFUSED : PostOutcome.Kind.IN_DOUBT,
+                    NodeResponses.isRefusal(status) ? PostOutcome.Kind.REFUSED : PostOutcome.Kind.IN_DOUBT,
                     "HTTP " + status + " " + NodeResponses.shortened(response.body()));
         }));
     }
@@ -222,12 +229,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> has(final long height) {
-        return get("/block/" + height).thenApply(response -> {
-            if (response.statusCode() != OK && response.statusCode() != NOT_FOUND) {
-                throw NodeResponses.failure(response, NodeResponses.shortened(response.body()));
-            }
-            return response.statusCode() == OK;
-        });
+        return get("/block/" + height).thenApply(response -> response.statusCode() == OK);
     }
 
     /** Returns the confirmed balance less pending spends, in base units. See {@link FloatStep} for rounding. */
@@ -290,7 +292,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     private CompletableFuture<HttpResponse<String>> get(final String path) {
-        return http.sendAsync(HttpRequest.newBuilder(URI.create(url + path)).build());
+        return reads.get(path);
     }
 
     private static PostOutcome outcomeOf(final Throwable failure, final String whose) {

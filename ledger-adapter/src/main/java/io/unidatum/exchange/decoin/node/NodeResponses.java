@@ -2,27 +2,47 @@ package io.unidatum.exchange.decoin.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.NodeException.Kind;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /** Parses the node's responses. Invalid ones throw a {@link CompletionException} that wraps a {@link NodeException}. */
-final class NodeResponses {
+public final class NodeResponses {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
     private static final int MAX_DETAIL = 200;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
+    private static final Set<Integer> REFUSALS = Set.of(400, 413, 422);
 
     private NodeResponses() {}
 
+    /** Whether a status rejects the posted transfer itself. Others, such as a proxy's 429, say nothing about it. */
+    public static boolean isRefusal(final int status) {
+        return REFUSALS.contains(status);
+    }
+
+    /** Whether the node itself says that something does not exist. A proxy's 404 lacks the node's explanation. */
+    public static boolean isNotFound(final int status, final String body) {
+        try {
+            return status == NOT_FOUND && MAPPER.readTree(body).has("detail");
+        } catch (final IOException ex) {
+            return false;
+        }
+    }
+
+    /** Parses a response of {@link NodeReads}, whose only other status is a definite 404. */
     static JsonNode json(final HttpResponse<String> response) {
         if (response.statusCode() != OK) {
-            throw failure(response, shortened(response.body()));
+            throw new CompletionException(NodeException.definite(describe(response, shortened(response.body()))));
         }
         try {
             return MAPPER.readTree(response.body());
@@ -143,14 +163,17 @@ final class NodeResponses {
         return number.decimalValue().min(MAX_AMOUNT).longValue();
     }
 
-    static CompletionException failure(final HttpResponse<String> response, final String what) {
-        return new CompletionException(new NodeException(
-                response.statusCode(), response.uri().getPath() + " answered " + response.statusCode() + " " + what));
+    static String describe(final HttpResponse<String> response, final String what) {
+        return response.uri().getPath() + " answered " + response.statusCode() + " " + what;
+    }
+
+    private static CompletionException failure(final HttpResponse<String> response, final String what) {
+        return new CompletionException(new NodeException(describe(response, what), Kind.MALFORMED));
     }
 
     private static CompletionException notUnderstood(final String what, final JsonNode node) {
         return new CompletionException(
-                new NodeException(OK, what + " has an unknown shape: " + shortened(node.toString())));
+                new NodeException(what + " has an unknown shape: " + shortened(node.toString()), Kind.MALFORMED));
     }
 
     static String shortened(final String text) {

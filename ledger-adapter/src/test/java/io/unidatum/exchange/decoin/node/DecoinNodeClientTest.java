@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import java.io.IOException;
 import java.net.URI;
