@@ -9,12 +9,14 @@ import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.network.bitcoin.CoinClaim;
 import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.EpochClock;
@@ -37,6 +39,7 @@ final class CoinSigner implements Signer {
     private final Addresses own;
     private final FeeLimits fees;
     private final SignedFile file;
+    private final Predicate<Payment.Withdrawal> isOpen;
     private final EpochClock clock;
 
     CoinSigner(
@@ -44,6 +47,7 @@ final class CoinSigner implements Signer {
             final NetworkKeys keys,
             final FeeLimits fees,
             final SignedFile file,
+            final Predicate<Payment.Withdrawal> isOpen,
             final EpochClock clock) {
         this.settings = settings;
         this.keys = keys;
@@ -51,6 +55,7 @@ final class CoinSigner implements Signer {
         own = new Addresses(settings);
         this.fees = fees;
         this.file = file;
+        this.isOpen = isOpen;
         this.clock = clock;
     }
 
@@ -121,11 +126,7 @@ final class CoinSigner implements Signer {
                 clock.time());
     }
 
-    /**
-     * Validates the inputs. A signature commits to the amount of its own input, but not to those of the others. A coin
-     * is therefore bound to one payment and one amount: otherwise the signatures from two requests with false amounts
-     * could be combined into a transaction that spends everything on fees.
-     */
+    /** Validates the request, and returns the previous inputs followed by the new ones. */
     private List<Spent> coins(final Payment before, final PaymentRequest request) throws Refusal {
         final List<Spent> coins = new ArrayList<>(before == null ? List.of() : before.coins());
         for (final Spent coin : request.coins) {
@@ -135,12 +136,12 @@ final class CoinSigner implements Signer {
                     || coins.size() == MAX_COINS) {
                 throw new Refusal("invalid or too many transaction inputs");
             }
-            if (file.isSpent(coin.id())
-                    || coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
+            if (coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
                 throw new Refusal("coin " + coin.id() + " is spent already");
             }
             coins.add(coin);
         }
+        checkClaims(request);
         if (request.price.maxFee().signum() <= 0
                 || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
                 || request.change < 1
@@ -148,6 +149,31 @@ final class CoinSigner implements Signer {
             throw new Refusal("invalid fee rate or number of change outputs");
         }
         return coins;
+    }
+
+    /**
+     * Refuses coins that other payments claim. A claim ends once the ledger has closed the payment and the journal has
+     * ended its withdrawals. This frees the coins that the mined version did not spend. A caller that lies about it
+     * gains nothing: of two payments that share a coin, at most one is mined.
+     *
+     * <p>A coin's amount stays fixed even then. A signature commits to the amount of its own input, but not to those of
+     * the others, so the signatures from two requests with false amounts could be combined into a transaction that
+     * spends everything on fees.
+     */
+    private void checkClaims(final PaymentRequest request) throws Refusal {
+        final List<CoinClaim> claims = new ArrayList<>();
+        for (final Spent coin : request.coins) {
+            for (final Payment other : file.spending(coin.id())) {
+                final boolean isOver = request.closed.contains(other.number())
+                        && other.withdrawals().stream().noneMatch(isOpen);
+                if (!isOver || !other.coins().contains(coin)) {
+                    claims.add(new CoinClaim(coin.id(), other.number()));
+                }
+            }
+        }
+        if (!claims.isEmpty()) {
+            throw new Refusal(CoinClaim.refusal(claims));
+        }
     }
 
     private static boolean isAmount(final BigInteger units) {

@@ -11,12 +11,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ final class SignedFile implements AutoCloseable {
     private final TreeMap<Long, Payment> payments = new TreeMap<>();
     private final Map<Payment.Withdrawal, Long> byWithdrawal = new HashMap<>();
     private final Map<String, TreeMap<Long, Long>> byNonce = new HashMap<>();
-    private final Set<String> spent = new HashSet<>();
+    private final Map<String, Set<Long>> byCoin = new HashMap<>();
     private Header header;
     private FileChannel channel;
 
@@ -107,8 +107,9 @@ final class SignedFile implements AutoCloseable {
                 .filter(payment -> payment.network().equals(network));
     }
 
-    boolean isSpent(final String coin) {
-        return spent.contains(coin);
+    /** Returns the payments that have a version which spends the coin. */
+    List<Payment> spending(final String coin) {
+        return byCoin.getOrDefault(coin, Set.of()).stream().map(payments::get).toList();
     }
 
     long nextNonce(final String network, final int wallet) {
@@ -174,7 +175,9 @@ final class SignedFile implements AutoCloseable {
     private void put(final Payment payment) {
         payments.put(payment.number(), payment);
         payment.withdrawals().forEach(withdrawal -> byWithdrawal.put(withdrawal, payment.number()));
-        payment.coins().forEach(coin -> spent.add(coin.id()));
+        for (final Payment.Spent coin : payment.coins()) {
+            byCoin.computeIfAbsent(coin.id(), id -> new TreeSet<>()).add(payment.number());
+        }
         nonces(payment.network(), payment.wallet()).put(payment.nonce(), payment.number());
     }
 
@@ -203,7 +206,7 @@ final class SignedFile implements AutoCloseable {
         payments.clear();
         byWithdrawal.clear();
         byNonce.clear();
-        spent.clear();
+        byCoin.clear();
         kept.forEach(this::put);
         // Flush the directory, or a power failure could restore the old file and lose subsequent appends.
         DurableFiles.flush(file.getParent());

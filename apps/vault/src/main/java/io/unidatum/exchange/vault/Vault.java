@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -71,7 +72,7 @@ final class Vault {
             signers.put(
                     network.name(),
                     network.isBitcoin()
-                            ? new CoinSigner(network, keys, fees, file, clock)
+                            ? new CoinSigner(network, keys, fees, file, rules::isOpen, clock)
                             : new AccountSigner(network, keys, fees, file, clock));
         }
     }
@@ -130,17 +131,20 @@ final class Vault {
         return file.add(signer(request).move(request));
     }
 
-    /** Signs a replacement with a higher fee, omitting withdrawals that are no longer open. */
+    /** Signs a replacement with a higher fee, omitting only the withdrawals that are no longer open. */
     synchronized Payment raise(final PaymentRequest request) throws Refusal, IOException {
-        final Payment before = file.find(request.number)
-                .filter(payment -> payment.network().equals(request.network))
-                .orElseThrow(() -> new Refusal("there is no payment " + request.number));
-        final List<Output> outputs = before.outputs().stream()
-                .map(output -> output.withdrawal() == null || rules.isOpen(output.withdrawal())
-                        ? output
-                        : new Output(output.address(), output.asset(), output.units(), output.withdrawal(), true))
-                .toList();
-        return file.add(signer(request).raise(before, outputs, request));
+        return replace(request, output -> false);
+    }
+
+    /**
+     * Signs a replacement that also omits the requested withdrawals, and any transfer to an own address. The
+     * withdrawals stay bound to this payment, since an earlier version can still be mined.
+     */
+    synchronized Payment cancel(final PaymentRequest request) throws Refusal, IOException {
+        return replace(
+                request,
+                output -> output.withdrawal() == null
+                        || request.withdrawals.contains(output.withdrawal().id()));
     }
 
     /** Returns the payment that uses a wallet's nonce, or signs a zero-value one to unblock later nonces. */
@@ -170,6 +174,25 @@ final class Vault {
                 payment -> payment.signedMs() < before
                         && payment.withdrawals().stream().noneMatch(rules::isOpen),
                 rules.unsigned());
+    }
+
+    private Payment replace(final PaymentRequest request, final Predicate<Output> isCancelled)
+            throws Refusal, IOException {
+        final Payment before = file.find(request.number)
+                .filter(payment -> payment.network().equals(request.network))
+                .orElseThrow(() -> new Refusal("there is no payment " + request.number));
+        final Map<String, Boolean> cancelledByAddress = new HashMap<>();
+        final List<Output> outputs = new ArrayList<>();
+        for (final Output output : before.outputs()) {
+            final boolean hasEnded = output.withdrawal() != null && !rules.isOpen(output.withdrawal());
+            final boolean leftOut = hasEnded || isCancelled.test(output);
+            // A block shows that an address was paid, but not for which of its withdrawals.
+            if (!hasEnded && cancelledByAddress.computeIfAbsent(output.address(), address -> leftOut) != leftOut) {
+                throw new Refusal("the withdrawals to " + output.address() + " can only be left out together");
+            }
+            outputs.add(new Output(output.address(), output.asset(), output.units(), output.withdrawal(), leftOut));
+        }
+        return file.add(signer(request).raise(before, outputs, request));
     }
 
     private Signer signer(final PaymentRequest request) throws Refusal {

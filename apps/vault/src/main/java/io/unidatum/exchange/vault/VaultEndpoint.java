@@ -140,6 +140,7 @@ final class VaultEndpoint implements HttpHandler {
             case "pay" -> List.of(vault.pay(request));
             case "move" -> List.of(vault.move(request));
             case "raise" -> List.of(vault.raise(request));
+            case "cancel" -> List.of(vault.cancel(request));
             case "fill" -> List.of(vault.fill(request));
             case "sweep" -> List.of(vault.sweep(request));
             case "payments" -> vault.payments(request);

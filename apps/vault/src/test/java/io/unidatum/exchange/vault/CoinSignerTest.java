@@ -3,12 +3,16 @@ package io.unidatum.exchange.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Spent;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.bitcoin.CoinClaim;
 import java.math.BigInteger;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +76,70 @@ class CoinSignerTest extends VaultHarness {
         move.recipient = OUTSIDE;
         move.units = BigInteger.valueOf(ONE);
         assertThatThrownBy(() -> vault.move(move)).hasMessageContaining("only to the wallet or the cold address");
+    }
+
+    @Test
+    void shouldFreeACoinOnceBothTheLedgerAndTheJournalHaveEndedItsPayment() throws Exception {
+        final Payment first = vault.pay(asking(5, List.of(coin(0, 5)), 1L));
+        raise(first, 50, List.of(coin(1, 3)));
+        final CoinClaim claim = new CoinClaim(coin(1, 3).id(), first.number());
+        final PaymentRequest second = asking(5, List.of(coin(1, 3)), 2L);
+        second.closed = List.of(first.number());
+        assertClaimed(second, claim);
+        journal.remove(1L);
+        assertClaimed(asking(5, second.coins, 2L), claim);
+
+        restart();
+        second.coins = List.of(coin(1, 4));
+        assertClaimed(second, claim);
+        second.coins = List.of(coin(1, 3));
+        final Payment paid = vault.pay(second);
+        assertThat(paid.coins()).containsExactly(coin(1, 3));
+
+        request(3, "BTC", ONE, OUTSIDE);
+        second.withdrawals = List.of(3L);
+        assertClaimed(second, new CoinClaim(claim.coin(), paid.number()));
+    }
+
+    @Test
+    void shouldFreeTheCoinsOfAClosedTransferBetweenOwnAddresses() throws Exception {
+        final PaymentRequest move = asking(5, List.of(coin(0, 5)));
+        move.recipient = new Addresses(networks().get(0)).wallets().get(0);
+        move.units = BigInteger.valueOf(ONE);
+        final Payment moved = raise(vault.move(move), 50, List.of(coin(1, 3)));
+        final PaymentRequest request = asking(5, List.of(coin(1, 3)), 1L);
+        assertClaimed(request, new CoinClaim(coin(1, 3).id(), moved.number()));
+        request.closed = List.of(moved.number());
+        assertThat(vault.pay(request).coins()).containsExactly(coin(1, 3));
+    }
+
+    @Test
+    void shouldCancelAllWithdrawalsToAnAddressOrNone() throws Exception {
+        request(3, "BTC", ONE, TestNetwork.bitcoinAddress(4));
+        final PaymentRequest request = asking(5, List.of(), 1L);
+        request.number = vault.pay(asking(5, List.of(coin(0, 5)), 1L, 2L, 3L)).number();
+        assertThatThrownBy(() -> vault.cancel(request)).hasMessageContaining("only be left out together");
+        request.withdrawals = List.of(1L, 2L);
+        final Payment cancelled = vault.cancel(request);
+        assertThat(cancelled.outputs()).extracting(Payment.Output::leftOut).containsExactly(true, true, false);
+        assertThat(cancelled.coins()).containsExactly(coin(0, 5));
+    }
+
+    /** Such a vault rejects unknown fields, and names no payment when it refuses a coin. */
+    @Test
+    void shouldLetTheLedgerWorkWithAVaultOfAnEarlierRelease() {
+        final JsonNode request = new ObjectMapper().valueToTree(new PaymentRequest());
+        final String known = "network sequence number withdrawals wallet nonce account recipient asset units price";
+        assertThat(request.fieldNames()).toIterable().containsExactlyInAnyOrder((known + " coins change").split(" "));
+        final String id = coin(1, 1).id();
+        assertThat(CoinClaim.in("the vault does not sign: coin " + id + " is spent already"))
+                .containsExactly(new CoinClaim(id, CoinClaim.UNKNOWN));
+    }
+
+    private void assertClaimed(final PaymentRequest request, final CoinClaim claim) {
+        assertThatThrownBy(() -> vault.pay(request))
+                .extracting(refusal -> CoinClaim.in(refusal.getMessage()))
+                .isEqualTo(List.of(claim));
     }
 
     private void assertRefused(final PaymentRequest request, final String why) {

@@ -175,7 +175,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldCancelOnlyWhatHasEnded() throws Exception {
+    void shouldLeaveOutOfAFeeIncreaseOnlyWhatHasEnded() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         final PaymentRequest request = asking(PRICE, 1L);
         request.number = vault.pay(request).number();
@@ -184,6 +184,24 @@ class VaultTest extends VaultHarness {
         final Payment cancelled = vault.raise(request);
         assertThat(cancelled.nonce()).isZero();
         assertThat(cancelled.raw()).doesNotContainIgnoringCase(OUTSIDE.substring(2));
+    }
+
+    /** The paying version can still be mined, so the withdrawal is neither released nor paid with another nonce. */
+    @Test
+    void shouldKeepACancelledWithdrawalAtItsNonce() throws Exception {
+        request(1, "ETH", ONE, OUTSIDE);
+        final PaymentRequest request = asking(PRICE, 1L);
+        request.number = vault.pay(request).number();
+        final Payment cancelled = vault.cancel(request);
+        assertThat(cancelled.nonce()).isZero();
+        assertThat(cancelled.raw()).doesNotContainIgnoringCase(OUTSIDE.substring(2));
+
+        restart();
+        assertThat(vault.release(1)).contains(cancelled);
+        assertThat(vault.pay(request)).isEqualTo(cancelled);
+        final Payment resumed = vault.raise(request);
+        assertThat(resumed.nonce()).isZero();
+        assertThat(resumed.raw()).containsIgnoringCase(OUTSIDE.substring(2));
     }
 
     /**

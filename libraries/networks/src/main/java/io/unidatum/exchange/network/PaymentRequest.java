@@ -1,5 +1,6 @@
 package io.unidatum.exchange.network;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.util.List;
 
@@ -13,7 +14,9 @@ public final class PaymentRequest {
     /** Depending on the action: a payment number, a withdrawal id, or the first payment number to list. */
     public long number;
 
+    /** The withdrawals to pay or, for a cancellation, those to leave out. */
     public List<Long> withdrawals = List.of();
+
     public int wallet;
 
     /** The sender's next nonce according to the chain. */
@@ -29,6 +32,13 @@ public final class PaymentRequest {
     public BigInteger units = BigInteger.ZERO;
     public Price price = new Price(0, BigInteger.ZERO, BigInteger.ZERO);
     public List<Payment.Spent> coins = List.of();
+
+    /**
+     * The numbers of payments that the ledger has closed, and whose unspent coins it wants to use again. Vaults of
+     * earlier releases reject this field, so it is sent only after a refusal has named such a payment.
+     */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<Long> closed = List.of();
 
     /** The maximum number of change outputs. */
     public int change = 1;
