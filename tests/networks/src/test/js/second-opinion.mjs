@@ -1,6 +1,6 @@
 // Takes a line of JSON each, and says what other people's libraries find in a transaction, or how they sign it.
 import * as bitcoin from "bitcoinjs-lib";
-import { HDNodeWallet, SigningKey, Transaction } from "ethers";
+import { getBytes, HDNodeWallet, SigningKey, Transaction } from "ethers";
 import { createInterface } from "node:readline";
 import * as ecc from "tiny-secp256k1";
 
@@ -30,14 +30,25 @@ function signEthereum({ unsigned, secret }) {
   return [read.serialized];
 }
 
-function signBitcoin({ psbt, secret }) {
-  const key = Buffer.from(secret, "hex");
-  const signer = { publicKey: ecc.pointFromScalar(key, true), sign: (hash) => ecc.sign(hash, key) };
+function signer(wallet) {
+  return {
+    publicKey: getBytes(wallet.publicKey),
+    fingerprint: getBytes(wallet.fingerprint),
+    derivePath: (path) => signer(wallet.derivePath(path)),
+    sign: (hash) => ecc.sign(hash, getBytes(wallet.privateKey)),
+  };
+}
+
+// The library checks each previous transaction against its input, and each key against its path.
+function signBitcoin({ psbt, seed }) {
   const read = bitcoin.Psbt.fromBase64(psbt);
   if (!read.data.inputs.every((input) => input.nonWitnessUtxo && input.witnessUtxo)) {
     return ["an input lacks its previous transaction or its output"];
   }
-  return [read.signAllInputs(signer).finalizeAllInputs().extractTransaction().toHex()];
+  const root = signer(HDNodeWallet.fromSeed(`0x${seed}`));
+  const change = read.txOutputs.map((_, i) => i).filter((i) => read.outputHasHDKey(i, root));
+  read.signAllInputsHD(root).finalizeAllInputs();
+  return ["fee", read.getFee(), "change", ...change, read.extractTransaction().toHex()];
 }
 
 const derive = ({ key, path }) => [HDNodeWallet.fromExtendedKey(key).derivePath(path).address];

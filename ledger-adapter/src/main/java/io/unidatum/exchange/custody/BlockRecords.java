@@ -112,6 +112,7 @@ final class BlockRecords {
                         .filter(each -> each.units() >= minimum || !accounts.containsKey(each.address()))
                         .toList(),
                 block.spent(),
-                block.doubts());
+                block.doubts(),
+                block.coldTransactions());
     }
 }

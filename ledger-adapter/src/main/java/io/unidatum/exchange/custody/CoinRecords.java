@@ -24,6 +24,8 @@ final class CoinRecords {
     private static final String SPENT = """
             UPDATE network_coins SET spent_height = ? WHERE network = ? AND coin_id = ANY (?)
             RETURNING coin_id, address, account_id, units""";
+    private static final String COLD_TRANSACTION =
+            "INSERT INTO network_cold_transactions VALUES (?, ?, decode(?, 'hex')) ON CONFLICT DO NOTHING";
 
     private CoinRecords() {}
 
@@ -62,6 +64,9 @@ final class CoinRecords {
                         coin.mined(),
                         block.height());
             }
+        }
+        for (final Map.Entry<String, String> each : block.coldTransactions().entrySet()) {
+            Sql.change(connection, COLD_TRANSACTION, session.name(), each.getKey(), each.getValue());
         }
         final String asset = session.settings().coin().asset();
         final Map<String, List<Change>> inputs = new HashMap<>();

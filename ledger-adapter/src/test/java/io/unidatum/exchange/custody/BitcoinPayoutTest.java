@@ -1,13 +1,16 @@
 package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.network.ScriptedNode;
 import io.unidatum.exchange.network.SyntheticBitcoin;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.bitcoin.KeyOrigin;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -70,6 +73,26 @@ class BitcoinPayoutTest extends NetworkHarness {
         runUntil("SELECT count(*) FROM network_coins", "1");
         chain.prune();
         assertThat(psbt(new ColdReturn(settings))).contains(previous);
+    }
+
+    /** Earlier releases did not store the transactions that pay the cold address. */
+    @Test
+    void shouldReadAPreviousTransactionThatIsNotStoredOrSayThatItIsMissing() throws Exception {
+        final String previous = chain.mine(COLD, List.of(2 * ONE), 1);
+        runUntil("SELECT count(*) FROM network_coins", "1");
+        execute("TRUNCATE network_cold_transactions");
+        final List<String> warnings = new ArrayList<>();
+        final ColdReturn back = new ColdReturn(settings, null, warnings::add);
+        assertThat(psbt(back)).contains(previous);
+        assertThat(warnings).isEmpty();
+
+        chain.prune();
+        assertThat(psbt(back)).doesNotContain(previous);
+        assertThat(warnings).singleElement().asString().contains("lacks transaction", "of block 1", "pruned");
+
+        final KeyOrigin other = KeyOrigin.parse("[00000000/84h/0h/1h]" + settings.payoutKey() + "/0/0");
+        assertThatThrownBy(() -> psbt(new ColdReturn(settings, other, warnings::add)))
+                .hasMessageContaining("not of the cold address");
     }
 
     /** Completes a withdrawal whose first version is mined after a replacement has added the small coin. */

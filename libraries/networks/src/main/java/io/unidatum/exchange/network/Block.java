@@ -13,6 +13,7 @@ import java.util.Map;
  * @param coins the outputs created; empty on account-based networks.
  * @param spent maps each spent coin's id to the id of the spending transaction.
  * @param doubts transactions that the node could not report in full.
+ * @param coldTransactions on Bitcoin, the transactions that pay the cold address, in hex without witnesses, by id.
  */
 public record Block(
         long height,
@@ -22,7 +23,21 @@ public record Block(
         List<Change> changes,
         List<Coin> coins,
         Map<String, String> spent,
-        List<Doubt> doubts) {
+        List<Doubt> doubts,
+        Map<String, String> coldTransactions) {
+    /** Creates a block without {@link #coldTransactions}. */
+    public Block(
+            final long height,
+            final String hash,
+            final String parent,
+            final List<Arrival> arrivals,
+            final List<Change> changes,
+            final List<Coin> coins,
+            final Map<String, String> spent,
+            final List<Doubt> doubts) {
+        this(height, hash, parent, arrivals, changes, coins, spent, doubts, Map.of());
+    }
+
     public boolean has(final String transaction) {
         return changes.stream().anyMatch(change -> change.transaction().equals(transaction));
     }

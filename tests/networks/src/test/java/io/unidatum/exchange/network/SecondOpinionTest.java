@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.address.Addresses;
+import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.network.bitcoin.KeyOrigin;
+import io.unidatum.exchange.network.bitcoin.Psbt;
 import io.unidatum.exchange.network.ethereum.EthereumTransfer;
 import io.unidatum.exchange.network.keys.Bip32Key;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import io.unidatum.exchange.network.keys.Secp256k1;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -17,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +39,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 @EnabledIfEnvironmentVariable(named = "SECOND_OPINIONS", matches = ".+")
 class SecondOpinionTest {
     private static final int TRIES = 300;
+    private static final int HARDENED = 0x8000_0000;
 
     private final Random random = new Random(37);
     private final NetworkSettings settings =
@@ -122,23 +129,41 @@ class SecondOpinionTest {
         }
     }
 
-    /** Signs the PSBT as a cold wallet's software would. */
+    /**
+     * Signs the PSBT as a hardware wallet would: from nothing but its seed, and only with the previous transactions.
+     * The second of them is longer than 65,535 bytes.
+     */
     @Test
     void shouldWriteAPsbtThatOthersSign() throws IOException {
-        final BigInteger secret =
-                NetworkKeys.ofBitcoin(TestNetwork.SEED).payouts().descend(3, 0).secret();
-        final String cold = TestNetwork.bitcoinAddress(3);
-        final List<BitcoinTransfer.Input> inputs = List.of(
-                new BitcoinTransfer.Input("ab".repeat(32) + ":0", 70_000, secret),
-                new BitcoinTransfer.Input("01".repeat(31) + "02:7", 30_000, secret));
+        final byte[] seed = new byte[32];
+        random.nextBytes(seed);
+        final Bip32Key master = Bip32Key.master(MasterSeed.of(seed));
+        final Bip32Key account = master.descend(84 | HARDENED, HARDENED, 2 | HARDENED);
+        final Bip32Key key = account.descend(0, 7);
+        final String cold = BitcoinAddress.of(key.publicKey().compressed(), BitcoinChain.REGTEST);
+        final List<byte[]> previous = new ArrayList<>();
+        final List<BitcoinTransfer.Input> inputs = new ArrayList<>();
+        for (final int count : List.of(1, 2_200)) {
+            final BitcoinTransfer.Signed source = BitcoinTransfer.sign(
+                    List.of(new BitcoinTransfer.Input("ab".repeat(32) + ":" + count, 200_000_000, BigInteger.TEN)),
+                    Collections.nCopies(count, new BitcoinTransfer.Output(cold, 50_000)),
+                    BitcoinChain.REGTEST);
+            previous.add(HexFormat.of().parseHex(source.raw()));
+            inputs.add(new BitcoinTransfer.Input(source.id() + ":" + (count - 1), 50_000, key.secret()));
+        }
         final List<BitcoinTransfer.Output> outputs = List.of(
                 new BitcoinTransfer.Output(TestNetwork.bitcoinAddress(1), 80_000),
                 new BitcoinTransfer.Output(cold, 18_000));
-        assertThat(ask(Map.of(
-                        "psbt", BitcoinTransfer.unsigned(inputs, cold, outputs, BitcoinChain.REGTEST),
-                        "secret", "%064x".formatted(secret))))
-                .isEqualTo(BitcoinTransfer.sign(inputs, outputs, BitcoinChain.REGTEST)
-                        .raw());
+        final String signed = BitcoinTransfer.sign(inputs, outputs, BitcoinChain.REGTEST).raw();
+
+        final HexFormat hex = HexFormat.of();
+        final String fingerprint = hex.formatHex(Secp256k1.hash160(master.publicKey().compressed()), 0, 4);
+        for (final String origin : List.of(
+                "[" + fingerprint + "/84h/0h/2h]" + account.publicKey() + "/0/7",
+                "[" + fingerprint + "/84'/0'/2'/0/7]" + hex.formatHex(key.publicKey().compressed()))) {
+            final String psbt = Psbt.of(inputs, outputs, cold, KeyOrigin.parse(origin), previous, BitcoinChain.REGTEST);
+            assertThat(ask(Map.of("psbt", psbt, "seed", hex.formatHex(seed)))).isEqualTo("fee 2000 change 1 " + signed);
+        }
     }
 
     private BigInteger number(final int bits) {

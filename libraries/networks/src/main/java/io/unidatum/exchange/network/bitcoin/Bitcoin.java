@@ -41,6 +41,7 @@ public final class Bitcoin implements Network {
     private final NetworkSettings settings;
     private final BitcoinChain chain;
     private final String asset;
+    private final String cold;
     private final JsonRpc node;
     private final long minimumOutput;
     private volatile Head lastHead;
@@ -55,6 +56,9 @@ public final class Bitcoin implements Network {
         this.settings = settings;
         chain = BitcoinChain.of(settings.chain());
         asset = settings.coin().asset();
+        cold = Optional.ofNullable(settings.coldAddress())
+                .flatMap(address -> BitcoinAddress.canonical(address.strip(), chain))
+                .orElse(null);
         node = new JsonRpc(url, settings);
         minimumOutput = settings.coin().minimumOutputUnits();
     }
@@ -103,6 +107,7 @@ public final class Bitcoin implements Network {
         final List<Arrival> arrivals = new ArrayList<>();
         final List<Coin> coins = new ArrayList<>();
         final Map<String, String> spent = new HashMap<>();
+        final Map<String, String> toCold = new HashMap<>();
         final Consumer<BitcoinReader.Transaction> collector = transaction -> {
             transaction.spends().forEach(each -> spent.put(each.transaction() + ":" + each.output(), transaction.id()));
             final List<Coin> made = coins(transaction);
@@ -110,9 +115,12 @@ public final class Bitcoin implements Network {
             made.forEach(coin -> changes.add(
                     new Change(transaction.id(), coin.address(), asset, BigInteger.valueOf(coin.units()), false)));
             arrivals.addAll(deposits(made));
+            if (made.stream().anyMatch(coin -> coin.address().equals(cold))) {
+                toCold.put(transaction.id(), HexFormat.of().formatHex(transaction.withoutWitness()));
+            }
         };
         final String parent = read(block -> BitcoinReader.block(block, collector), bytes);
-        return Optional.of(new Block(height, hash.get(), parent, arrivals, changes, coins, spent, List.of()));
+        return Optional.of(new Block(height, hash.get(), parent, arrivals, changes, coins, spent, List.of(), toCold));
     }
 
     @Override

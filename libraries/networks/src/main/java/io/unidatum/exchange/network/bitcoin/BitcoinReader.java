@@ -33,7 +33,7 @@ final class BitcoinReader {
 
     record Output(byte[] script, long amount) {}
 
-    record Transaction(String id, List<Spent> spends, List<Output> outputs) {}
+    record Transaction(String id, List<Spent> spends, List<Output> outputs, byte[] withoutWitness) {}
 
     /**
      * Reads a block, one transaction at a time.
@@ -104,7 +104,7 @@ final class BitcoinReader {
                 .put(buffer.array(), body, end - body)
                 .put(buffer.array(), buffer.position(), Integer.BYTES);
         buffer.getInt();
-        return new Transaction(id(hashed.array()), spends, outputs);
+        return new Transaction(id(hashed.array()), spends, outputs, hashed.array());
     }
 
     /** Computes the id of a transaction serialized without witness data. */

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -18,9 +17,6 @@ public final class BitcoinTransfer {
     private static final int VERSION = 2;
     private static final int REPLACEABLE = 0xfffffffd;
     private static final int ALL = 1;
-    private static final String PSBT = "70736274ff";
-    private static final byte UNSIGNED_TRANSACTION = 0;
-    private static final byte SPENT_OUTPUT = 1;
 
     /** Sizes in vB of a transaction's fixed overhead, of an input, and of an output without its script. */
     private static final int EMPTY = 11;
@@ -78,32 +74,15 @@ public final class BitcoinTransfer {
                     joined(List.of(count(2), withLength(signature(input.secret(), hash)), withLength(key))));
         }
         final byte[] body = body(inputs, outputs, chain);
-        final String id = BitcoinReader.id(joined(List.of(number(VERSION), body, number(0))));
+        final String id = BitcoinReader.id(withoutWitness(inputs, outputs, chain));
         final byte[] raw =
                 joined(List.of(number(VERSION), new byte[] {0, 1}, body, witnesses.toByteArray(), number(0)));
         return new Signed(id, HexFormat.of().formatHex(raw));
     }
 
-    /**
-     * Builds a PSBT (BIP 174) in Base64, for signing in an external wallet.
-     *
-     * @param owner the SegWit address that holds all of the inputs.
-     */
-    public static String unsigned(
-            final List<Input> inputs, final String owner, final List<Output> outputs, final BitcoinChain chain) {
-        final byte[] transaction = joined(List.of(number(VERSION), body(inputs, outputs, chain), number(0)));
-        final ByteArrayOutputStream psbt = new ByteArrayOutputStream();
-        psbt.writeBytes(HexFormat.of().parseHex(PSBT));
-        psbt.writeBytes(section(UNSIGNED_TRANSACTION, transaction));
-        inputs.forEach(input ->
-                psbt.writeBytes(section(SPENT_OUTPUT, paid(List.of(new Output(owner, input.units())), chain))));
-        outputs.forEach(output -> psbt.write(0));
-        return Base64.getEncoder().encodeToString(psbt.toByteArray());
-    }
-
-    /** Encodes a PSBT key-value map that has a single entry. */
-    private static byte[] section(final byte key, final byte[] value) {
-        return joined(List.of(new byte[] {1, key}, withLength(value), new byte[] {0}));
+    /** Serializes a transaction without signatures, which is also the form that its id is computed from. */
+    static byte[] withoutWitness(final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
+        return joined(List.of(number(VERSION), body(inputs, outputs, chain), number(0)));
     }
 
     private static byte[] body(final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
@@ -113,7 +92,7 @@ public final class BitcoinTransfer {
         return joined(List.of(count(inputs.size()), spent, count(outputs.size()), paid(outputs, chain)));
     }
 
-    private static byte[] paid(final List<Output> outputs, final BitcoinChain chain) {
+    static byte[] paid(final List<Output> outputs, final BitcoinChain chain) {
         return joined(outputs.stream()
                 .map(output -> joined(List.of(number(output.units()), withLength(script(output.address(), chain)))))
                 .toList());
@@ -147,12 +126,15 @@ public final class BitcoinTransfer {
         return Secp256k1.sha256(Secp256k1.sha256(bytes));
     }
 
-    private static byte[] withLength(final byte[] bytes) {
+    static byte[] withLength(final byte[] bytes) {
         return joined(List.of(count(bytes.length), bytes));
     }
 
-    /** Encodes a CompactSize integer of up to 65,535, which suffices for the transactions built here. */
+    /** Encodes a CompactSize integer. */
     private static byte[] count(final int count) {
+        if (count > 0xffff) {
+            return joined(List.of(new byte[] {(byte) 0xfe}, number(count)));
+        }
         return count < 0xfd
                 ? new byte[] {(byte) count}
                 : ByteBuffer.allocate(3)

@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.custody.ColdReturn;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
+import io.unidatum.exchange.network.bitcoin.KeyOrigin;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -51,6 +52,13 @@ public final class ColdReturnCommand extends DataCommand implements UsesRunningS
     @Option(names = "--send", paramLabel = "FILE", description = "File with the signed transaction, in hex")
     private Path signed;
 
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "On Bitcoin, the cold address's public key with its origin, for a hardware wallet: "
+                    + "[FINGERPRINT/84h/0h/0h]xpub.../0/0")
+    private String key;
+
     @Override
     public Integer call() {
         if ((signed == null) == (amount == null)) {
@@ -61,9 +69,13 @@ public final class ColdReturnCommand extends DataCommand implements UsesRunningS
                     "the amount must be a number with a point and at most 8 decimals, such as 2.5, not " + amount);
         }
         final NetworkSettings network = networks.named(data, name);
+        if (key != null && !network.isBitcoin()) {
+            throw new UserError("--key is only for Bitcoin");
+        }
         final PrintWriter out = out();
+        final PrintWriter err = spec.commandLine().getErr();
         try {
-            final ColdReturn cold = new ColdReturn(network);
+            final ColdReturn cold = new ColdReturn(network, key == null ? null : KeyOrigin.parse(key), err::println);
             if (signed != null) {
                 cold.send(Files.readString(signed));
                 out.println("The nodes of " + name + " have the transaction.");
@@ -77,7 +89,7 @@ public final class ColdReturnCommand extends DataCommand implements UsesRunningS
             }
             out.println(cold.unsigned(
                     asset, units, network.isBitcoin() ? postgres.connections(data, "exchange-cold") : null));
-            spec.commandLine().getErr().println("Before you sign, check that it pays " + cold.recipient());
+            err.println("Before you sign, check that it pays " + cold.recipient());
             return 0;
         } catch (final NoSuchFileException ex) {
             throw new UserError("there is no file " + signed);
