@@ -23,6 +23,10 @@ class BitcoinPayoutTest extends NetworkHarness {
     private static final String FIRST = TestNetwork.bitcoinAddress(2);
     private static final String SECOND = TestNetwork.bitcoinAddress(4);
     private static final String COLD = TestNetwork.bitcoinAddress(3);
+
+    /** An address of witness version 2, which has no meaning yet. */
+    private static final String FUTURE = "bcrt1zw508d6qejxtdg4y5r3zarvaryv2wuatf";
+
     private static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
     private static final long SMALL_COIN = 1_000_000;
 
@@ -65,6 +69,23 @@ class BitcoinPayoutTest extends NetworkHarness {
         assertThat(chain.received(SECOND)).isEqualTo(SMALL_COIN / 2);
         assertThat(text("SELECT count(*) FROM network_coins WHERE spent_height IS NULL AND units = " + SMALL_COIN))
                 .isEqualTo("1");
+    }
+
+    @Test
+    void shouldPayOthersBesideAddressesOfAFutureTypeThatTheNodeRefuses() throws Exception {
+        chain.refusePaymentsTo(FUTURE);
+        fund(ONE, ONE + 1, ONE + 2);
+        withdraw(BTC, ONE / 10, FUTURE);
+        withdraw(BTC, ONE / 10, FIRST);
+        mineUntil("1 2");
+        assertThat(chain.received(FIRST)).isEqualTo(ONE / 10);
+
+        // A second such withdrawal locks no further coin.
+        final long second = withdraw(BTC, ONE / 10, FUTURE);
+        withdraw(BTC, ONE / 10, SECOND);
+        mineUntil("1 2 1 2");
+        assertThat(text("SELECT count(*) FROM network_payouts WHERE withdrawal_id = " + second))
+                .isEqualTo("0");
     }
 
     @Test
