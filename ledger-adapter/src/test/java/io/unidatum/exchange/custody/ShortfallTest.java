@@ -3,6 +3,8 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.anvil.Responder;
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.ledger.fence.Database;
@@ -11,11 +13,14 @@ import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.testing.Slow;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ShortfallTest extends SolvencyHarness {
@@ -93,6 +98,33 @@ class ShortfallTest extends SolvencyHarness {
         catchUp();
         assertThat(check().text()).contains("difference -50000: the funds at " + address(BOB) + " are frozen");
         assertPausedAfterTwoRuns("USD");
+    }
+
+    @Test
+    void shouldPauseForAFreezeOnlyIfBothRunsNameTheSameAddress() throws Exception {
+        final AtomicReference<String> named = new AtomicReference<>(wallets.get(0));
+        try (FaultyNode node = failingTransfersFrom(named::get, "execution reverted")) {
+            settings = TestNetwork.settings(List.of(node.url()), usual());
+            assertThat(check().text()).contains("the funds at " + wallets.get(0) + " are frozen");
+            named.set(wallets.get(1));
+            check();
+            assertThat(runs.paused()).isEmpty();
+            check();
+            assertThat(runs.paused()).containsExactly("USD");
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnAddressThatCannotBeCheckedForFrozenOrLetItHideALoss() throws Exception {
+        try (FaultyNode node = failingTransfersFrom(() -> wallets.get(0), "this sender is not served")) {
+            settings = TestNetwork.settings(List.of(node.url()), usual());
+            assertThat(check().text()).contains("this sender is not served").doesNotContain("CLEAN", "are frozen");
+            assertPausedAfterTwoRuns();
+
+            token.confiscate(wallets.get(1));
+            catchUp();
+            assertPausedAfterTwoRuns("USD");
+        }
     }
 
     @Test
@@ -187,6 +219,13 @@ class ShortfallTest extends SolvencyHarness {
             scheduled.start(dataSource);
             await().until(runs::paused, Set.of("USD")::equals);
         }
+    }
+
+    private FaultyNode failingTransfersFrom(final Supplier<String> sender, final String message) throws IOException {
+        return new FaultyNode((method, parameters) -> "eth_call".equals(method)
+                        && sender.get().equals(((Map<?, ?>) parameters[0]).get("from"))
+                ? Responder.error(Responder.SERVER_ERROR, message)
+                : anvil.response(method, parameters));
     }
 
     private void resume() throws SQLException {
