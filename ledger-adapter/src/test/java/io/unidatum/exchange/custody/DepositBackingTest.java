@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.health.HealthStatus;
@@ -98,8 +99,37 @@ class DepositBackingTest extends PayingHarness {
         payWithAFalseTrace(ALICE, FINNEY);
         anvil.pay(address(ALICE), ether(2));
         anvil.mint(address(ALICE), FIVE_DOLLARS);
-        final String held = "pending 0.002: held because only 0.001 ETH of it has arrived";
-        mineUntil(() -> shown(ALICE), List.of("credited 5", "credited 2", held, "credited 5", "credited 1"));
+        mineUntil(() -> shown(ALICE), List.of("credited 5", "credited 2", "credited 0.001", "credited 5", "credited 1"));
+    }
+
+    @Test
+    void shouldNeitherBlockSweepsNorCallOperatorsForAFalseDepositBelowTheMinimum() throws Exception {
+        payWithAFalseTrace(ALICE, FINNEY);
+        anvil.mint(address(ALICE), FIVE_DOLLARS);
+        mineUntil(() -> anvil.balance(address(ALICE), true), BigInteger.ZERO);
+
+        anvil.pay(address(ALICE), ETHER);
+        mineUntil(() -> shown(ALICE), List.of("credited 1", "credited 5", "credited 0.001"));
+        assertThat(text("SELECT count(*) FROM held_items")).isEqualTo("0");
+    }
+
+    @ParameterizedTest(name = "Jovian's formula: {0}")
+    @ValueSource(booleans = {false, true})
+    void shouldCountARollupsOperatorFeeAsACostOfTheSweep(final boolean isJovian) throws Exception {
+        try (FaultyNode node = new FaultyNode((method, parameters) -> {
+            final ObjectNode response = anvil.response(method, parameters);
+            response.findParents("effectiveGasPrice").forEach(each -> addOperatorFee((ObjectNode) each, isJovian));
+            return response;
+        })) {
+            restart("", node.url());
+            anvil.pay(address(ALICE), ETHER);
+            mineUntil(SWEPT, "1");
+
+            anvil.pay(address(ALICE), ETHER);
+            mineUntil(SWEPT, "2");
+            assertThat(shown(ALICE)).containsExactly("credited 1", "credited 1");
+            assertReconciled();
+        }
     }
 
     @Test
@@ -156,6 +186,14 @@ class DepositBackingTest extends PayingHarness {
     }
 
     @Test
+    void shouldCreditATokenThatOnlyAnotherWalletMayReceive() throws Exception {
+        freeze(wallets.get((int) (ALICE % wallets.size())));
+        anvil.mint(address(ALICE), FIVE_DOLLARS);
+
+        mineUntil(() -> shown(ALICE), List.of("credited 5"));
+    }
+
+    @Test
     void shouldCreditNothingForAReleaseWithoutBacking() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
@@ -173,6 +211,18 @@ class DepositBackingTest extends PayingHarness {
     private void payWithAFalseTrace(final long account, final BigInteger units) throws Exception {
         anvil.call("anvil_setCode", OUTSIDE, "0x5f5f5f5f3473" + address(account).substring(2) + "5af15030ff");
         anvil.send(OUTSIDE, units, "");
+    }
+
+    /** Reports about half of a receipt's fee as an OP Stack chain's operator fee. */
+    private static void addOperatorFee(final ObjectNode receipt, final boolean isJovian) {
+        final long price = Long.decode(receipt.path("effectiveGasPrice").asText());
+        final long perGas = price / 200 * 100;
+        receipt.put("effectiveGasPrice", "0x" + Long.toHexString(price - perGas - 1))
+                .put("operatorFeeScalar", "0x" + Long.toHexString(isJovian ? perGas / 100 : perGas * 1_000_000))
+                .set("operatorFeeConstant", receipt.get("gasUsed"));
+        if (isJovian) {
+            receipt.put("daFootprintGasScalar", "0x190");
+        }
     }
 
     private void forgetWhatEarlierVersionsDidNotRecord() throws SQLException {

@@ -135,7 +135,7 @@ class HeldDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldHoldWhileABalanceIsMissingOrNotUnderstood() throws Exception {
+    void shouldWaitWithoutAHoldWhileABalanceIsMissingOrNotUnderstood() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", anvil.url(), node.url());
             node.lie("eth_getBalance", ".+", NO_STATE);
@@ -143,8 +143,10 @@ class HeldDepositTest extends EthereumHarness {
             anvil.mint(address(BOB), HUNDRED);
             confirmUntil(BOB, "credited 100");
             node.lie("eth_getBalance", ".+", "{\"result\":{}}");
-            retryHeld();
-            assertThat(shown(ALICE)).containsExactly(UNCONFIRMED);
+            final long calls = node.calls("eth_getBalance");
+            runUntil(() -> node.calls("eth_getBalance") > calls, true);
+            assertThat(shown(ALICE)).containsExactly("pending 1");
+            runUntilItSays("waits for a node");
             node.beHonest();
             confirmUntil(ALICE, "credited 1");
         }

@@ -80,6 +80,8 @@ class NetworkTrialTest {
             eth_getBlockByNumber | baseFeePerGas | renamed | has no base fee
             eth_getBalance | .+ | {"error":{"message":"no state"}} | refuses eth_getBalance
             eth_call | 06" | 12" | has 18 decimals, not 6
+            eth_getBlockReceipts | GasPrice":"0x\\w+ | GasPrice":"0x1 | fees differ from what their senders paid
+            eth_getBlockReceipts | GasPrice":"0x | GasPrice":"0x1 | fees differ from what their senders paid
             eth_chainId | 0x7a69 | 0x1 | is on the chain 1
             """)
     void shouldRejectANodeThatLacksWhatIsNeeded(

@@ -125,6 +125,20 @@ class OtherNodesTest {
                 .contains(plain.transaction(), byContract.transaction());
     }
 
+    /** Arbitrum's node traces the ether that its system moves as a call of the type INVALID. */
+    @Test
+    void shouldNotSetAsideATransactionForAnInnerCallOfAnUnknownType() throws IOException {
+        node.lie("debug_.*", "(\"calls\":\\[\\{[^}]*\"type\":)\"CALL\"", "$1\"INVALID\"");
+        final String hash = block(1).hash();
+        assertThat(new JsonRpc(node.url())
+                        .call("debug_traceBlockByHash", hash, BlockDetails.TRACER)
+                        .findValuesAsText("type"))
+                .contains("INVALID");
+
+        assertThat(block(1).doubts()).isEmpty();
+        assertThat(block(1).arrivals()).contains(plain, token, byContract);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"logs", "status", "address", "topics", "data"})
     void shouldNameATransactionWhoseReceiptIsNotUnderstood(final String field) throws IOException {
