@@ -90,12 +90,11 @@ final class BlockBuilder {
     }
 
     /**
-     * Whether a movement is a self-destruct payment to a hot wallet or the cold address. These are ignored, because
-     * tracers have reported some that never happened and, unlike deposits, they are not verified against a balance.
-     * Reconciliation reports a real one as a surplus.
+     * Whether a movement is a doubtful payment to a hot wallet or the cold address. These are ignored because, unlike
+     * deposits, they are not verified against a balance. Reconciliation reports a real one as a surplus.
      */
     private boolean mayInflateTheReserve(final Movement movement) {
-        return movement.isSelfDestruct()
+        return movement.isDoubtful()
                 && (wallets.contains(address(movement.to())) || movement.to().equalsIgnoreCase(settings.coldAddress()));
     }
 

@@ -25,6 +25,9 @@ final class CallTraces {
     /** Call types that may report a value but move no ether out of the caller's account. */
     private static final Set<String> NON_VALUE_CALL_TYPES = Set.of("delegatecall", "callcode", "staticcall");
 
+    /** The call types whose value is taken on trust. Tracers have reported self-destructs that paid nothing. */
+    private static final Set<String> RELIABLE_CALL_TYPES = Set.of("call", "create", "create2");
+
     private static final Set<String> FRAME = Set.of("type", "from", "to", "value", "error");
 
     private CallTraces() {}
@@ -147,7 +150,11 @@ final class CallTraces {
                     && !fields.has("value");
         }
 
-        /** Adds the ether that this call transferred, if any. Returns false if the transfer cannot be determined. */
+        /**
+         * Adds the ether that this call transferred, if any. Returns false if the transfer cannot be determined. A call
+         * of an unknown type still names its parties, so it need not concern the exchange unless it is one of them.
+         * Arbitrum, for one, reports the ether that its system moves under the type {@code INVALID}.
+         */
         private boolean addMovement(final List<Movement> movements) {
             final String type = fields.text("type");
             if (NON_VALUE_CALL_TYPES.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {
@@ -157,9 +164,9 @@ final class CallTraces {
                 final BigInteger value = fields.number("value");
                 if (value.signum() > 0) {
                     movements.add(new Movement(
-                            fields.address("from"), fields.address("to"), value, "selfdestruct".equals(type)));
+                            fields.address("from"), fields.address("to"), value, !RELIABLE_CALL_TYPES.contains(type)));
                 }
-                return VALUE_CALL_TYPES.contains(type);
+                return true;
             } catch (final NodeException ex) {
                 return false;
             }
