@@ -40,6 +40,7 @@ final class EthereumTrial {
     private final Network node;
     private final JsonRpc rpc;
     private final EthereumBalances balances;
+    private final FeeTrial fees;
     private int transactions;
     private int setAside;
     private Doubt firstDoubt;
@@ -55,6 +56,7 @@ final class EthereumTrial {
         node = NetworkFile.open(settings, url);
         rpc = new JsonRpc(url);
         balances = new EthereumBalances(url);
+        fees = new FeeTrial(balances, settings.coin());
     }
 
     void run() throws NodeException {
@@ -75,12 +77,14 @@ final class EthereumTrial {
             count(block);
             try {
                 compareWithBalances(block);
+                fees.compare(block);
             } catch (final NodeException ex) {
                 notCompared = "block " + height + " could not be compared with balances: " + ex.getMessage();
             }
         }
         reportTransactions();
         reportBalances();
+        findings.accept(fees.finding(what));
     }
 
     private void checkGasPrice() throws NodeException {

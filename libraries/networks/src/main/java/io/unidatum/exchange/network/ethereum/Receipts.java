@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads receipts and logs from a stream, and keeps only the transfers of listed tokens. Thread safe. */
 final class Receipts {
@@ -21,7 +23,8 @@ final class Receipts {
 
     private static final int TRANSFER_TOPICS = 3;
     private static final Set<String> RECEIPT =
-            Set.of("transactionHash", "blockHash", "status", "gasUsed", "effectiveGasPrice", "l1Fee");
+            Stream.concat(Stream.of("transactionHash", "blockHash", "status"), TransactionFee.FIELDS.stream())
+                    .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> LOG = Set.of("address", "transactionHash");
 
     /** Maps lower-case contract addresses to asset names. */
@@ -73,16 +76,12 @@ final class Receipts {
         if (logs.isEmpty()) {
             throw Fields.malformed("a receipt's logs");
         }
-        final BigInteger gasUsed = receipt.number("gasUsed");
-        // Rollups also charge for the data that they publish on Ethereum.
-        final BigInteger fee =
-                gasUsed.multiply(receipt.numberOrZero("effectiveGasPrice")).add(receipt.numberOrZero("l1Fee"));
         return new Receipt(
                 receipt.word("transactionHash"),
                 receipt.text("blockHash"),
                 receipt.number("status").signum() > 0,
-                gasUsed,
-                fee,
+                receipt.number("gasUsed"),
+                TransactionFee.of(receipt),
                 logs.get(0));
     }
 
