@@ -32,6 +32,7 @@ final class AssetSurvey {
     private final List<String> problems = new ArrayList<>();
     private boolean isAllOnNetworks = true;
     private boolean areNodesReliable = true;
+    private boolean hasUncheckedAddresses;
 
     /** Reads the records; see {@link NetworkBooks#read}. */
     AssetSurvey(
@@ -99,7 +100,7 @@ final class AssetSurvey {
         final List<Difference> differences = new ArrayList<>();
         comparisons.forEach(comparison -> differences.addAll(comparison.differences()));
         final BigDecimal backing = sum(NetworkComparison::backing);
-        if (isAllOnNetworks && problems.isEmpty() && backing.compareTo(owned.total()) < 0) {
+        if (isAllOnNetworks && comparisons.size() == allBooks.size() && backing.compareTo(owned.total()) < 0) {
             differences.add(new Difference(
                     NetworkComparison.CHECK,
                     asset,
@@ -111,8 +112,8 @@ final class AssetSurvey {
     }
 
     /**
-     * Returns the coverage; empty if some of the asset is held off chain or by a custodian, or a node failed or is
-     * stale.
+     * Returns the coverage; empty if some of the asset is held off chain or by a custodian, if a node failed or is
+     * stale, or if it depends on an address that could not be checked.
      */
     Optional<Coverage> coverage() {
         // Without a payout key, a custodian moves the funds to wallets that the exchange does not know.
@@ -127,11 +128,26 @@ final class AssetSurvey {
         // Tolerate a deficit caused by network fees, because a low fee reserve has its own alert. A deficit caused by
         // lost funds always counts.
         final BigDecimal shortfall = deficit.subtract(fees).max(deficit.min(loss));
-        return Optional.of(new Coverage(asset, shortfall, loss, scans));
+        if (shortfall.signum() <= 0 && hasUncheckedAddresses) {
+            return Optional.empty();
+        }
+        final Map<String, BigDecimal> frozen = new HashMap<>();
+        comparisons.forEach(comparison -> frozen.putAll(comparison.frozenFunds()));
+        return Optional.of(new Coverage(asset, shortfall, loss, frozen, scans));
     }
 
     private void accept(final NetworkBooks books, final List<NetworkComparison> responses) {
-        comparisons.add(Collections.max(responses, Comparator.comparing(NetworkComparison::backing)));
+        final NetworkComparison best = Collections.max(
+                responses,
+                Comparator.comparing(NetworkComparison::backing)
+                        .thenComparing(each -> each.holdings().unchecked().isEmpty()));
+        comparisons.add(best);
+        final List<String> unchecked = best.holdings().unchecked();
+        if (!unchecked.isEmpty()) {
+            hasUncheckedAddresses = true;
+            problems.add(asset + " on " + books.network().name() + " was not checked for a freeze at "
+                    + unchecked.get(0) + " (such addresses: " + unchecked.size() + ")");
+        }
         final Head newest = responses.stream()
                 .map(response -> response.holdings().head())
                 .max(Comparator.comparingLong(Head::height))

@@ -66,8 +66,8 @@ record DecoinCheck(RunScope scope, DecoinNodeClient node) {
                 .add(loss);
         final long height = await(node.height(scanned));
         if (height >= scanned) {
-            report.assessed(new Coverage(
-                    DecoinRecords.ASSET, shortfall, loss, Map.of(NETWORK, new Coverage.Scan(scanned, height))));
+            final Map<String, Coverage.Scan> scans = Map.of(NETWORK, new Coverage.Scan(scanned, height));
+            report.assessed(new Coverage(DecoinRecords.ASSET, shortfall, loss, Map.of(), scans));
         }
     }
 }

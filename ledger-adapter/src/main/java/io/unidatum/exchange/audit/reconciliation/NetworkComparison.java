@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the records of an asset on a network with one node's balances: wallets = ledger + reserve - costs. */
@@ -77,6 +78,14 @@ final class NetworkComparison {
     BigDecimal loss() {
 
         return books.scaled(expected().subtract(found).add(frozenOwned).add(books.lost()));
+    }
+
+    /** Returns the part of the loss that is frozen, by network and address, in the ledger's units. */
+    Map<String, BigDecimal> frozenFunds() {
+        return holdings.frozen().stream()
+                .collect(Collectors.toMap(
+                        holding -> books.network().name() + " " + holding.address(),
+                        holding -> books.scaled(owned(holding))));
     }
 
     List<Difference> differences() {

@@ -34,6 +34,7 @@ final class NetworkHoldings {
     private final Runnable onProgress;
     private final Map<Integer, BigInteger> reported = new TreeMap<>();
     private final List<Holding> frozen = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
     private BigInteger inWallets = BigInteger.ZERO;
     private boolean isTokenPaused;
     private Head head;
@@ -87,6 +88,11 @@ final class NetworkHoldings {
         return frozen;
     }
 
+    /** Describes each address whose transfer the node refuses to simulate. It is not known to be frozen or free. */
+    List<String> unchecked() {
+        return unchecked;
+    }
+
     boolean isTokenPaused() {
         return isTokenPaused;
     }
@@ -138,12 +144,20 @@ final class NetworkHoldings {
         final String bystander = own.deposit(Integer.MAX_VALUE - 1);
 
         for (final Holding holding : funded) {
-            if (!canSend(holding.address(), recipient, books.minimumDeposit())) {
-                frozen.add(holding);
+            try {
+                if (!canSend(holding.address(), recipient, books.minimumDeposit())) {
+                    frozen.add(holding);
+                }
+            } catch (final NodeException ex) {
+                if (!ex.isPermanent()) {
+                    throw ex;
+                }
+                unchecked.add(holding.address() + ": " + ex.getMessage());
             }
             onProgress.run();
         }
-        if (!frozen.isEmpty() && frozen.size() == funded.size() && !canSend(bystander, recipient, BigInteger.ZERO)) {
+        final boolean canAnySend = frozen.size() + unchecked.size() < funded.size();
+        if (!frozen.isEmpty() && !canAnySend && !canSend(bystander, recipient, BigInteger.ZERO)) {
             isTokenPaused = true;
             frozen.clear();
         }

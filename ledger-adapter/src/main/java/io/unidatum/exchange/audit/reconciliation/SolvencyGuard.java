@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 /** Pauses an asset's withdrawals when two runs confirm a shortfall. Used by one thread, for one term of the adapter. */
 final class SolvencyGuard {
     private static final Logger LOGGER = LoggerFactory.getLogger(SolvencyGuard.class);
-    private static final int CONFIRMATIONS = 2;
 
     /** After this many early runs, an unconfirmed shortfall is rechecked at the normal interval. */
     private static final int MAX_EARLY_RUNS = 8;
@@ -35,7 +34,7 @@ final class SolvencyGuard {
     /** Whether the next run should start early, to confirm or dismiss a shortfall. */
     boolean wantsEarlyRun() {
         return suspicions.values().stream()
-                .anyMatch(each -> each.confirmations < CONFIRMATIONS && each.runs <= MAX_EARLY_RUNS);
+                .anyMatch(each -> !each.isConfirmed && each.runs <= MAX_EARLY_RUNS);
     }
 
     /**
@@ -56,8 +55,7 @@ final class SolvencyGuard {
 
     private void assess(final Coverage coverage) throws SQLException {
         final String asset = coverage.asset();
-        final BigDecimal shortfall = hasDemoBalances ? coverage.shortfall().min(coverage.loss()) : coverage.shortfall();
-        if (shortfall.signum() <= 0) {
+        if (shortfall(coverage).signum() <= 0) {
             suspicions.remove(asset);
             database.change(connection -> WithdrawalPauses.markCovered(connection, asset));
             return;
@@ -66,19 +64,30 @@ final class SolvencyGuard {
         if (!suspicion.hasCaughtUp(coverage.scans())) {
             return;
         }
-        final BigDecimal confirmed = shortfall.min(suspicion.lastShortfall);
-        suspicion.lastShortfall = shortfall;
-        suspicion.confirmations++;
-        if (suspicion.confirmations >= CONFIRMATIONS
+        final BigDecimal confirmed = suspicion.last == null ? BigDecimal.ZERO : agreed(suspicion.last, coverage);
+        suspicion.last = coverage;
+        suspicion.isConfirmed = confirmed.signum() > 0;
+        if (suspicion.isConfirmed
                 && database.transact(connection -> WithdrawalPauses.pause(connection, asset, confirmed))) {
             LOGGER.error("event=withdrawals_paused asset={} shortfall={}", asset, confirmed.toBigInteger());
         }
     }
 
+    /** Returns the shortfall on which two runs agree. Frozen funds count only if both name the same address. */
+    private BigDecimal agreed(final Coverage first, final Coverage second) {
+        return shortfall(first)
+                .subtract(first.frozenUnlike(second))
+                .min(shortfall(second).subtract(second.frozenUnlike(first)));
+    }
+
+    private BigDecimal shortfall(final Coverage coverage) {
+        return hasDemoBalances ? coverage.shortfall().min(coverage.loss()) : coverage.shortfall();
+    }
+
     private static final class Suspicion {
         private final Map<String, Long> targets = new HashMap<>();
-        private BigDecimal lastShortfall = BigDecimal.ZERO;
-        private long confirmations;
+        private Coverage last;
+        private boolean isConfirmed;
         private long runs;
 
         /**
