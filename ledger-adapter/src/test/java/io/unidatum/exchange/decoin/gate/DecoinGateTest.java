@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.decoin.CrashPoints;
 import io.unidatum.exchange.decoin.CrashPoints.GateStep;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
@@ -16,6 +17,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.node.FreePorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,6 +222,31 @@ class DecoinGateTest {
         assertThatThrownBy(this::launch).isInstanceOf(IOException.class).hasMessageContaining("damaged");
         Files.delete(file());
         gate = launch();
+    }
+
+    @Test
+    void shouldNotRememberAProxysRateLimitAsARefusal() throws IOException {
+        node.close();
+        final HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", nodePort), 0);
+        proxy.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(429, -1);
+            }
+        });
+        proxy.start();
+        final Transfer transfer = transfer();
+        try (DecoinNodeClient adapter = adapter(SECRET, 1)) {
+            try {
+                assertThat(post(adapter, transfer).kind()).isEqualTo(Kind.IN_DOUBT);
+            } finally {
+                proxy.stop(0);
+            }
+            node = launchNode();
+            nowMs.addAndGet(60_000);
+            restart();
+            assertThat(post(adapter, transfer).kind()).isEqualTo(Kind.ACCEPTED);
+        }
     }
 
     private DecoinDevnet launchNode() throws IOException {

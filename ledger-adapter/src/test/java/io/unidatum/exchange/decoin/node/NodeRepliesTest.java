@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.network.ReplyClass;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,17 @@ class NodeRepliesTest {
         answer("/transaction/02", () -> 404, "<html>no backend</html>");
         assertThat(client.transaction("01").join()).isEmpty();
         assertThatThrownBy(() -> client.transaction("02").join()).hasMessageContaining("answered 404");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 200, PERMANENT", "500, 500, PASSING", "503, 200, PASSING"})
+    void shouldBlameAnItemOnlyIfTheNodeServesOthers(final int item, final int control, final ReplyClass expected) {
+        answer("/balance", () -> item, "Internal Server Error");
+        answer("/block/0", () -> control, "{}");
+        assertThatThrownBy(() -> client.balance("DEC0").join())
+                .isInstanceOfSatisfying(CompletionException.class, ex -> assertThat(
+                                DecoinNodeClient.failure(ex).replyClass())
+                        .isEqualTo(expected));
     }
 
     private void answer(final String path, final IntSupplier status, final String body) {

@@ -4,25 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.network.Broadcast;
+import io.unidatum.exchange.network.Broadcast.Outcome;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.ReplyClass;
 import io.unidatum.exchange.network.ScriptedNode;
 import io.unidatum.exchange.network.TestNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which replies of an Ethereum node count as evidence. */
 class NodeErrorsTest {
@@ -50,10 +54,19 @@ class NodeErrorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"header not found", "missing trie node", "historical state is not available", "oops"})
-    void shouldNotTakeANodesErrorForAFreeze(final String message) {
+    @CsvSource({
+        "header not found, PASSING, 4",
+        "missing trie node, PASSING, 4",
+        "historical state is not available, PERMANENT, 1",
+        "insufficient funds, PERMANENT, 4"
+    })
+    void shouldNotTakeANodesErrorForAFreeze(final String message, final ReplyClass expected, final int calls) {
         script = (method, parameters) -> error(-32_000, message, "");
-        assertThatThrownBy(this::blocker).isInstanceOf(NodeException.class).hasMessageContaining(message);
+        assertThatThrownBy(this::blocker)
+                .isInstanceOfSatisfying(
+                        NodeException.class, ex -> assertThat(ex.replyClass()).isEqualTo(expected))
+                .hasMessageContaining(message);
+        assertThat(node.calls()).isEqualTo(calls);
     }
 
     @ParameterizedTest
@@ -98,6 +111,41 @@ class NodeErrorsTest {
                 .hasMessageContaining("header not found");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "replacement transaction underpriced, UNDERPRICED",
+        "max fee per gas less than block base fee, UNDERPRICED",
+        "mempool min fee not met, UNDERPRICED",
+        "nonce too low, CONFLICTING",
+        "bad-txns-inputs-missingorspent, CONFLICTING",
+        "insufficient funds for gas * price + value, UNFUNDED",
+        "already known, UNKNOWN",
+        "txpool is full, UNKNOWN",
+        "header not found, UNKNOWN",
+        "Transaction rejected by chain policy, REFUSED",
+        "execution reverted: underpriced, REFUSED"
+    })
+    void shouldTellWhyATransactionWasNotTaken(final String message, final Outcome expected) {
+        script = (method, parameters) -> "eth_sendRawTransaction".equals(method) ? error(-32_000, message, "") : "null";
+        assertThat(broadcast(1)).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldCountATransactionAsTakenIfTheNodeHasIt() {
+        script = (method, parameters) ->
+                "eth_sendRawTransaction".equals(method) ? error(-32_000, "nonce too low", "") : "{\"nonce\":\"0x0\"}";
+        assertThat(broadcast(1)).isEqualTo(Outcome.TAKEN);
+    }
+
+    @Test
+    void shouldCountATransactionAsRefusedOnlyIfEveryNodeRefusesIt() {
+        final AtomicInteger posts = new AtomicInteger();
+        script = (method, parameters) -> "eth_sendRawTransaction".equals(method)
+                ? error(-32_000, posts.getAndIncrement() == 0 ? "execution reverted" : "busy", "")
+                : "null";
+        assertThat(broadcast(2)).isEqualTo(Outcome.UNKNOWN);
+    }
+
     @Test
     void shouldAcceptANodeThatIsOnlyIndexing() throws NodeException {
         reportProgress("0x9", "0x9");
@@ -111,6 +159,11 @@ class NodeErrorsTest {
         reportProgress(current, highest);
         assertThatThrownBy(() -> new Ethereum(settings, node.url(), List.of()).chain())
                 .hasMessageContaining("still reading old blocks");
+    }
+
+    private Outcome broadcast(final int nodes) {
+        return Broadcast.to(Collections.nCopies(nodes, new Ethereum(settings, node.url(), List.of())), "0x00")
+                .outcome();
     }
 
     private void reportProgress(final String current, final String highest) {
