@@ -45,6 +45,7 @@ public record RpcError(int code, String message, String data) implements Seriali
             "underpriced",
             "(fee|fee ?cap|price|gas) ?(is )?too ?low",
             "less than block base fee",
+            "floor data gas",
             "below (configured )?minimum",
             "ReplacementNotAllowed",
             "fee not met",
@@ -65,7 +66,7 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Pattern NOT_READY = anyOf(
             "(header|block).* not found",
             "unknown block",
-            "out of range",
+            "out ?of ?range",
             "missing trie node",
             "time(d )?out",
             "deadline",
@@ -127,8 +128,9 @@ public record RpcError(int code, String message, String data) implements Seriali
         return SIZE.matcher(message).find();
     }
 
+    /** Some nodes put the cause into the data. Only its beginning counts, since others put diagnostics there. */
     private boolean says(final Pattern wording) {
-        return wording.matcher(message).find() || wording.matcher(data).find();
+        return wording.matcher(message).find() || wording.matcher(data).lookingAt();
     }
 
     private static Pattern anyOf(final String... wordings) {
