@@ -1,10 +1,15 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.custody.SweepQueue.Unswept;
+import io.unidatum.exchange.custody.Wallets.Cause;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
+import io.unidatum.exchange.network.Broadcast.Outcome;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
@@ -12,13 +17,14 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 
 /**
  * Sweeps credited deposits from their addresses into the hot wallets on EVM networks. An address that holds tokens is
- * first funded with ether for gas. Not thread safe.
+ * first funded with ether for gas. Once signed, a sweep is one of the {@link OpenPayments}. Not thread safe.
  */
 final class AddressSweeps {
     /** The native coin is swept once an address's balance is at least this multiple of the sweep's maximum fee. */
@@ -35,6 +41,9 @@ final class AddressSweeps {
      * delay is about a day.
      */
     private static final int MAX_COSTLY_DOUBLINGS = 13;
+
+    /** The maximum number of sweeps that wait for their confirmation, since each step looks all of them up. */
+    private static final int MAX_OPEN = 2_000;
 
     /** Rollups charge a fee that gas estimates omit. {@code fee_limit} divided by this number is reserved for it. */
     private static final BigInteger ROLLUP_FEE_DIVISOR = BigInteger.valueOf(1_000);
@@ -56,9 +65,14 @@ final class AddressSweeps {
     private final NetworkSession session;
     private final NetworkSettings settings;
     private final OpenPayments payments;
+    private final WalletStates wallets;
     private final EthereumPayments node;
-    private final Map<Integer, Sent> sent = new HashMap<>();
+    private final Fees fees;
     private final Map<Unswept, Backoff> backoffs = new HashMap<>();
+
+    /** The numbers of the mined sweeps whose addresses were checked. Checking one again after a restart is harmless. */
+    private final Set<Long> followed = new HashSet<>();
+
     private final SweepQueue queue;
     private final ItemFailures failures;
 
@@ -66,14 +80,21 @@ final class AddressSweeps {
     @FunctionalInterface
     interface Fees {
         /** Returns null if the funding was sent, or else the reason for the failure. */
-        String send(int account, BigInteger units) throws SQLException, NodeException;
+        String send(int account, BigInteger units, Head head) throws SQLException, NodeException;
     }
 
-    AddressSweeps(final NetworkSession session, final OpenPayments payments, final EthereumPayments node) {
+    AddressSweeps(
+            final NetworkSession session,
+            final OpenPayments payments,
+            final WalletStates wallets,
+            final EthereumPayments node,
+            final Fees fees) {
         this.session = session;
         settings = session.settings();
         this.payments = payments;
+        this.wallets = wallets;
         this.node = node;
+        this.fees = fees;
         queue = new SweepQueue(session);
         failures = new ItemFailures(session);
     }
@@ -90,127 +111,216 @@ final class AddressSweeps {
         queue.need(asset, units);
     }
 
-    void doWork(final Head head, final Fees fees) throws SQLException, NodeException {
+    void doWork(final Head head) throws SQLException, NodeException {
         if (!queue.isUnderWay()) {
             backoffs.values().removeIf(backoff -> queue.round() - backoff.untilRound() > 1 << MAX_COSTLY_DOUBLINGS);
-            for (final Sent each : List.copyOf(sent.values())) {
-                failures.attempt(name(each.deposits()), () -> follow(each, head));
-            }
-        }
-        for (final Unswept each : queue.nextPage()) {
-            final Backoff backoff = backoffs.get(each);
-            if (backoff == null || backoff.untilRound() <= queue.round()) {
-                failures.attempt(name(each), () -> sweep(each, head, fees));
-            } else {
-                report(each, backoff.blocker());
-            }
-        }
-    }
-
-    private static String name(final Unswept deposits) {
-        return "the sweep of account " + deposits.account() + "'s " + deposits.asset();
-    }
-
-    /** Ends a sweep once it is in a block. */
-    private void follow(final Sent sweep, final Head head) throws SQLException, NodeException {
-        final Unswept deposits = sweep.deposits();
-        if (node.nonce(session.own().deposit(deposits.account()), head.height()) > sweep.nonce()) {
-            sent.remove(deposits.account());
-            queue.onSwept(settings.asset(deposits.asset()));
-            // Leave the unused part of the fee: sweeping it could remove the gas funding for a token sweep.
-            if (isEmpty(deposits, sweep.fee(), head)) {
-                markSwept(deposits, head);
-            } else {
-                // Funds remain, so back off. A new deposit is not delayed by this, because the back-off is keyed by the
-                // unswept amount, which that deposit changes.
-                backOff(
-                        deposits,
-                        backoffs.containsKey(deposits) ? "the sweep did not move it" : null,
-                        MAX_COSTLY_DOUBLINGS);
-            }
-        }
-    }
-
-    private void sweep(final Unswept deposits, final Head head, final Fees fees) throws SQLException, NodeException {
-        final NetworkAsset asset = settings.asset(deposits.asset());
-        final String address = session.own().deposit(deposits.account());
-        final Sent before = sent.get(deposits.account());
-        if (isWaiting(address, before, System.currentTimeMillis())) {
-            return;
-        }
-        final PaymentRequest request = request(deposits.account(), asset, node.nonce(address, head.height()), head);
-        if (before != null && before.nonce() < request.nonce) {
-            return;
-        }
-        final boolean hasLeft = before == null && request.units.compareTo(deposits.units()) < 0;
-        if (request.units.signum() > 0) {
-            try {
-                final Price now =
-                        node.price(address, session.own().wallets().get(request.wallet), asset, request.units);
-                request.price = before == null ? now : now.orAbove(before.price());
-            } catch (final NodeException ex) {
-                if (ItemFailures.isOutage(ex)) {
-                    throw ex;
+            for (final Payment sweep : open()) {
+                if (payments.mined(sweep).isPresent()) {
+                    failures.attempt("following " + OpenPayments.name(sweep), () -> follow(sweep, head));
+                } else {
+                    followed.remove(sweep.number());
                 }
-                backOff(deposits, ex.getMessage(), MAX_DOUBLINGS);
+            }
+        }
+        final List<Unswept> page = queue.nextPage();
+        // The wallets may be where a paused asset is being lost, and they pay nothing during the pause.
+        final Set<String> paused =
+                page.isEmpty() ? Set.of() : session.database().byIndex(WithdrawalPauses::assets);
+        for (final Unswept each : page) {
+            if (paused.contains(each.asset()) || isBusy(each.account())) {
+                continue;
+            }
+            if (backoff(each).untilRound() > queue.round()) {
+                report(each, backoff(each).blocker());
+            } else if (each.isNeeded() || open().size() < MAX_OPEN) {
+                failures.attempt(name(each.account(), each.asset()), () -> sweep(each, head));
+            }
+        }
+    }
+
+    /** Finishes a sweep whose nonce is used. */
+    void settle(final Payment sweep, final Head head) throws SQLException, NodeException {
+        follow(sweep, head);
+        followed.remove(sweep.number());
+    }
+
+    /** Implements {@link Wallets#raise}. The amount is measured again, since the new fee may come out of it. */
+    String raise(final Payment sweep, final Cause cause, final Head head) throws SQLException, NodeException {
+        final Output output = sweep.outputs().get(0);
+        final NetworkAsset asset = output.leftOut() ? settings.coin() : settings.asset(output.asset());
+        final Outcome outcome = payments.broadcast(sweep);
+        if (payments.isRefused(sweep) || outcome == Outcome.UNFUNDED || asset == null) {
+            // No payment waits behind a sweep, and the address's next sweep will conflict with this one.
+            final String reason = payments.broadcastError(sweep);
+            payments.close(sweep);
+            return reason;
+        }
+        final PaymentRequest request = request(-sweep.wallet(), asset, head);
+        request.wallet = Math.max(0, session.own().wallets().indexOf(output.address()));
+        request.nonce = sweep.nonce();
+        final Price offered = sweep.price();
+        // Later deposits wait for a sweep of their own, which checks its wallet and any pause again.
+        request.units =
+                output.leftOut() ? BigInteger.ZERO : request.units.min(output.units().add(heldBack(offered, asset)));
+        if (!output.leftOut() && (request.units.signum() <= 0 || isBeingFunded(request.account))) {
+            return null;
+        }
+        final Price now = price(request, asset);
+        if (cause == Cause.REJECTED && outcome != Outcome.UNDERPRICED && offered.covers(now)) {
+            return null;
+        }
+        request.price = now.orAbove(new Price(now.gas(), offered.maxFee(), offered.priorityFee()));
+        if (output.leftOut()) {
+            return payments.sweep(request, output, sweep);
+        }
+        request.units = request.units.subtract(heldBack(request.price, asset));
+        final boolean wasNeeded = output.units().compareTo(offered.total().multiply(MIN_FEES)) < 0;
+        return isWorthItsFee(request, asset, wasNeeded)
+                ? send(request, asset, sweep, head)
+                : "a higher fee would take too much of it";
+    }
+
+    private static String name(final int account, final String asset) {
+        return "the sweep of account " + account + "'s " + asset;
+    }
+
+    private List<Payment> open() {
+        return payments.all().stream().filter(OpenPayments::isSweep).toList();
+    }
+
+    /** Marks a mined sweep's deposits as swept, unless it has failed or left some behind. */
+    private void follow(final Payment sweep, final Head head) throws SQLException, NodeException {
+        final Output output = sweep.outputs().get(0);
+        final NetworkAsset asset = settings.asset(output.asset());
+        if (asset == null || followed.contains(sweep.number())) {
+            return;
+        }
+        queue.onSwept(asset);
+        // Leave the unused part of the fee: sweeping it could remove the gas funding for a token sweep.
+        final BigInteger fee = output.leftOut() ? BigInteger.ZERO : heldBack(sweep.price(), asset);
+        if (isEmpty(-sweep.wallet(), asset, fee, head)) {
+            markSwept(-sweep.wallet(), asset, head);
+        }
+        followed.add(sweep.number());
+    }
+
+    private void sweep(final Unswept deposits, final Head head) throws SQLException, NodeException {
+        final int account = deposits.account();
+        final NetworkAsset asset = settings.asset(deposits.asset());
+        final PaymentRequest request = request(account, asset, head);
+        final boolean hasLeft = request.units.compareTo(deposits.units()) < 0;
+        if (request.units.signum() > 0) {
+            final String blocker = prepare(request, asset, backoff(deposits).sweeps(), head);
+            if (blocker != null) {
+                backOff(deposits, blocker);
                 return;
             }
         }
-        request.units = request.units.subtract(heldBack(request, asset));
         if (isWorthItsFee(request, asset, deposits.isNeeded())) {
-            final String blocker = send(request, deposits, head, fees);
+            final String blocker = send(request, asset, null, head);
             if (blocker != null) {
-                backOff(deposits, blocker, MAX_DOUBLINGS);
+                backOff(deposits, blocker);
+            } else if (!isBeingFunded(account)) {
+                backOffInCaseItFails(deposits);
             }
-        } else if (hasLeft && isEmpty(deposits, BigInteger.ZERO, head)) {
-            // Either the address was swept before a restart, or the funds are missing.
-            markSwept(deposits, head);
-        } else {
-            backOff(deposits, null, MAX_DOUBLINGS);
+        } else if (!hasLeft || !isEmpty(account, asset, BigInteger.ZERO, head) || !markSwept(account, asset, head)) {
+            backOff(deposits, null);
         }
     }
 
-    private void backOff(final Unswept deposits, final String blocker, final int maxDoublings) {
-        final int count =
-                backoffs.containsKey(deposits) ? backoffs.get(deposits).count() + 1 : 0;
-        backoffs.put(deposits, new Backoff(count, queue.round() + (1L << Math.min(count, maxDoublings)), blocker));
+    /**
+     * Chooses a first version's wallet, nonce and price, and withholds its fee.
+     *
+     * @param attempt the number of earlier sweeps that did not move the funds. Each tries the next wallet.
+     * @return the reason for a failure, or null.
+     */
+    private String prepare(final PaymentRequest request, final NetworkAsset asset, final int attempt, final Head head)
+            throws NodeException {
+        final List<Integer> receivers = wallets.receivers(asset, head);
+        if (receivers.isEmpty()) {
+            wallets.needHeldUpWallets();
+            return "no wallet could send it on";
+        }
+        request.wallet = receivers.get(Math.floorMod(request.account + attempt, receivers.size()));
+        request.nonce = wallets.nonce(session.own().deposit(request.account), head);
+        try {
+            request.price = price(request, asset);
+        } catch (final NodeException ex) {
+            if (ex.isPassing()) {
+                throw ex;
+            }
+            return ex.getMessage();
+        }
+        request.units = request.units.subtract(heldBack(request.price, asset));
+        return null;
+    }
+
+    private Backoff backoff(final Unswept deposits) {
+        return backoffs.getOrDefault(deposits, Backoff.NONE);
+    }
+
+    private void backOff(final Unswept deposits, final String blocker) {
+        final Backoff last = backoff(deposits);
+        final long untilRound = queue.round() + (1L << Math.min(last.failures(), MAX_DOUBLINGS));
+        backoffs.put(deposits, new Backoff(last.failures() + 1, last.sweeps(), untilRound, blocker));
         report(deposits, blocker);
+    }
+
+    /**
+     * Delays another sweep of the same deposits, which is needed only if this one costs gas and moves nothing. A new
+     * deposit is not delayed, because it changes the unswept amount, by which the back-off is keyed.
+     */
+    private void backOffInCaseItFails(final Unswept deposits) {
+        final int sweeps = backoff(deposits).sweeps();
+        final long untilRound = queue.round() + (1L << Math.min(sweeps, MAX_COSTLY_DOUBLINGS));
+        backoffs.put(deposits, new Backoff(0, sweeps + 1, untilRound, sweeps > 0 ? "the sweep did not move it" : null));
     }
 
     private void report(final Unswept deposits, final String blocker) {
         if (blocker != null) {
             session.waits(
-                    "obstacle to " + name(deposits),
+                    "obstacle to " + name(deposits.account(), deposits.asset()),
                     deposits.asset() + " stays at the address of account " + deposits.account() + ": " + blocker);
         }
     }
 
-    /** Whether the address's last sweep is too recent to replace, or its gas funding is not yet mined. */
-    private boolean isWaiting(final String address, final Sent before, final long nowMs) {
-        return before != null && nowMs - before.timeMs() < TimeUnit.SECONDS.toMillis(settings.replaceAfterS())
-                || payments.unmined().stream()
-                        .anyMatch(payment -> payment.outputs().get(0).address().equals(address));
+    /** Whether an account's last sweep or its gas funding is still under way. */
+    private boolean isBusy(final int account) {
+        return open().stream().anyMatch(sweep -> sweep.wallet() == -account && !followed.contains(sweep.number()))
+                || isBeingFunded(account);
     }
 
-    /** Builds a request to sweep the movable balance. The gas price is not yet set. */
-    private PaymentRequest request(final int account, final NetworkAsset asset, final long nonce, final Head head)
+    private boolean isBeingFunded(final int account) {
+        final String address = session.own().deposit(account);
+        return payments.unmined().stream()
+                .anyMatch(payment -> payment.outputs().get(0).address().equals(address));
+    }
+
+    /** Begins a request to sweep the movable balance. */
+    private PaymentRequest request(final int account, final NetworkAsset asset, final Head head)
             throws SQLException, NodeException {
         final PaymentRequest request = payments.request();
         request.account = account;
-        request.wallet = account % session.own().wallets().size();
-        request.nonce = nonce;
         request.asset = asset.asset();
         request.units = movable(account, asset, head);
         return request;
     }
 
-    private BigInteger fee(final PaymentRequest request) {
-        return request.price.total().add(settings.feeLimitUnits().divide(ROLLUP_FEE_DIVISOR));
+    private Price price(final PaymentRequest request, final NetworkAsset asset) throws NodeException {
+        return node.price(session.own().deposit(request.account), recipient(request), asset, request.units);
+    }
+
+    private String recipient(final PaymentRequest request) {
+        return session.own().wallets().get(request.wallet);
+    }
+
+    private BigInteger fee(final Price price) {
+        return price.total().add(settings.feeLimitUnits().divide(ROLLUP_FEE_DIVISOR));
     }
 
     /** Returns the amount withheld for the fee: zero for a token, whose fee is paid in the native coin. */
-    private BigInteger heldBack(final PaymentRequest request, final NetworkAsset asset) {
-        return asset.contract() == null ? fee(request) : BigInteger.ZERO;
+    private BigInteger heldBack(final Price price, final NetworkAsset asset) {
+        return asset.contract() == null ? fee(price) : BigInteger.ZERO;
     }
 
     /**
@@ -223,10 +333,14 @@ final class AddressSweeps {
         return request.units.signum() > 0 && (asset.contract() != null || request.units.compareTo(minimum) >= 0);
     }
 
-    /** Sends the sweep, or first the gas funding that a token needs. Returns the reason for a failure, or null. */
-    private String send(final PaymentRequest request, final Unswept deposits, final Head head, final Fees fees)
+    /**
+     * Sends the sweep, or first the gas funding that a token needs.
+     *
+     * @param before the sweep that it replaces; null if there is none.
+     * @return the reason for a failure, or null.
+     */
+    private String send(final PaymentRequest request, final NetworkAsset asset, final Payment before, final Head head)
             throws SQLException, NodeException {
-        final NetworkAsset asset = settings.asset(deposits.asset());
         final BigInteger total = request.price.total();
         if (total.compareTo(settings.feeLimitUnits()) > 0) {
             return "it would cost more than fee_limit";
@@ -236,55 +350,45 @@ final class AddressSweeps {
             if (coin.signum() < 0) {
                 return "the address has less of the coin than its open deposits claim";
             }
-            final BigInteger missing = fee(request).subtract(coin);
+            final BigInteger missing = fee(request.price).subtract(coin);
             // Surplus funding would be stranded at the address, so absorb a small price rise by lowering the fee cap.
-            final BigInteger room = sent.containsKey(request.account) ? BigInteger.ZERO : total.shiftRight(2);
+            final BigInteger room = before != null ? BigInteger.ZERO : total.shiftRight(2);
             if (missing.compareTo(room) > 0) {
-                return fees.send(request.account, missing.min(settings.feeLimitUnits()));
+                return fees.send(request.account, missing.min(settings.feeLimitUnits()), head);
             }
             request.price = request.price.within(total.subtract(missing));
         }
-        final String blocker = payments.sweep(request);
-        if (blocker == null) {
-            sent.put(
-                    request.account,
-                    new Sent(
-                            request.nonce,
-                            deposits,
-                            request.price,
-                            heldBack(request, asset),
-                            System.currentTimeMillis()));
-        }
-        return blocker;
+        return payments.sweep(request, new Output(recipient(request), asset.asset(), request.units, null, false), before);
     }
 
     /** Whether less than a minimum deposit remains, apart from the unused fee. A sweep can fail or miss a deposit. */
-    private boolean isEmpty(final Unswept deposits, final BigInteger fee, final Head head)
+    private boolean isEmpty(final int account, final NetworkAsset asset, final BigInteger fee, final Head head)
             throws SQLException, NodeException {
-        final NetworkAsset asset = settings.asset(deposits.asset());
-        return movable(deposits.account(), asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0;
+        return movable(account, asset, head).subtract(fee).compareTo(asset.units(asset.minimum())) < 0;
     }
 
     /**
-     * Marks an empty address as swept, provided that the exchange's own transactions account for all credited funds.
+     * Marks an empty address as swept if the exchange's own transactions account for all credited funds, and otherwise
+     * raises an alarm. Returns false if that cannot be decided yet.
      */
-    private void markSwept(final Unswept deposits, final Head head) throws SQLException, NodeException {
-        final NetworkAsset asset = settings.asset(deposits.asset());
-        final long account = deposits.account();
-        final BigInteger balance = node.balance(session.own().deposit(deposits.account()), asset, head.height());
+    private boolean markSwept(final int account, final NetworkAsset asset, final Head head)
+            throws SQLException, NodeException {
+        final BigInteger balance = node.balance(session.own().deposit(account), asset, head.height());
         final BigInteger shortfall = AddressHistory.shortfall(session, account, asset, head.height(), balance);
         if (shortfall.signum() > 0) {
             session.alarm(
-                    "shortfall in " + name(deposits),
+                    "shortfall in " + name(account, asset.asset()),
                     "the address of account " + account + " lacks " + asset.text(shortfall) + " " + asset.asset()
                             + " of what was credited");
-        } else if (!AddressHistory.isIncomplete(session, account)
-                && session.list(UNCHECKED, row -> 1, account, asset.asset()).isEmpty()) {
-            session.change(SWEPT, head.height(), account, asset.asset());
-            backoffs.remove(deposits);
-        } else {
-            backOff(deposits, null, MAX_DOUBLINGS);
+            return true;
         }
+        if (AddressHistory.isIncomplete(session, account)
+                || !session.list(UNCHECKED, row -> 1, (long) account, asset.asset()).isEmpty()) {
+            return false;
+        }
+        session.change(SWEPT, head.height(), (long) account, asset.asset());
+        backoffs.keySet().removeIf(each -> each.account() == account && each.asset().equals(asset.asset()));
+        return true;
     }
 
     private BigInteger movable(final int account, final NetworkAsset asset, final Head head)
@@ -295,9 +399,14 @@ final class AddressSweeps {
                 .subtract(stays.toBigInteger());
     }
 
-    /** The back-off after attempts that moved nothing. {@code blocker} is null if there is nothing to report. */
-    private record Backoff(int count, long untilRound, String blocker) {}
-
-    /** A sweep in flight. {@code fee} is the amount of the swept asset that was withheld for gas. */
-    private record Sent(long nonce, Unswept deposits, Price price, BigInteger fee, long timeMs) {}
+    /**
+     * The back-off after attempts that moved nothing.
+     *
+     * @param failures the attempts since the last sweep that was sent.
+     * @param sweeps the sweeps that were sent.
+     * @param blocker null if there is nothing to report.
+     */
+    private record Backoff(int failures, int sweeps, long untilRound, String blocker) {
+        static final Backoff NONE = new Backoff(0, 0, 0, null);
+    }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.Broadcast;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
@@ -84,9 +85,9 @@ public final class ColdReturn {
             throw new IllegalArgumentException(
                     "this is not a transaction in hex: finalize a PSBT in the wallet program, and export it as one");
         }
-        final String refusal = new Nodes(settings).post(settings.isBitcoin() ? digits : "0x" + digits);
-        if (refusal != null) {
-            throw new NodeException(refusal);
+        final Broadcast result = new Nodes(settings).post(settings.isBitcoin() ? digits : "0x" + digits);
+        if (!result.isTaken()) {
+            throw new NodeException(result.reason());
         }
     }
 }

@@ -229,8 +229,11 @@ final class DueWithdrawals {
 
     private Map<Long, Integer> inFlightByAccount() {
         final Map<Long, Integer> counts = new HashMap<>();
-        for (final Payment payment : payments.unmined()) {
-            payment.withdrawals().forEach(withdrawal -> counts.merge(withdrawal.account(), 1, Integer::sum));
+        for (final Payment payment : payments.all()) {
+            // FailedPayouts sees a cancelled payout only once it is refunded.
+            if (payments.mined(payment).isEmpty() || payment.outputs().get(0).leftOut()) {
+                payment.withdrawals().forEach(withdrawal -> counts.merge(withdrawal.account(), 1, Integer::sum));
+            }
         }
         return counts;
     }

@@ -22,7 +22,7 @@ final class FailedPayouts {
             FROM (SELECT w.amount, a.name, q.asked, coalesce(w.ended_at, now()) AS at
               FROM (SELECT ?::text AS network, ?::text AS asked) q JOIN network_payouts p USING (network)
                 JOIN withdrawals w USING (withdrawal_id) JOIN assets a USING (asset_id)
-              WHERE w.account_id = ? AND (w.state = 3 AND w.reason = ? AND w.ended_at > now() - interval '1 day'
+              WHERE w.account_id = ? AND (w.state = 3 AND w.reason IN (?, ?) AND w.ended_at > now() - interval '1 day'
                 OR w.state = 1 AND (SELECT sum(f.paid) FROM network_flows f
                   WHERE f.network = p.network AND f.transaction_id = ANY (p.transaction_ids)) = 0)) failed""";
 
@@ -41,7 +41,8 @@ final class FailedPayouts {
                                                 > 0,
                         asset.asset(),
                         account,
-                        PaymentFinalizer.FAILED_ON_NETWORK)
+                        PaymentFinalizer.FAILED_ON_NETWORK,
+                        PaymentFinalizer.REFUSED_BY_NETWORK)
                 .get(0);
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.custody.DueWithdrawals.Due;
+import io.unidatum.exchange.network.Broadcast.Outcome;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
@@ -13,7 +14,6 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Pays withdrawals on EVM networks, where each payment uses one nonce of one wallet. Every wallet reserves
@@ -47,8 +48,7 @@ final class HotWallets implements Wallets {
     private final EthereumPayments node;
     private final AddressSweeps sweeps;
     private final ItemFailures failures;
-    private final Map<String, BigInteger> known = new HashMap<>();
-    private Head knownAt;
+    private final WalletStates states;
 
     HotWallets(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
         this.session = session;
@@ -58,7 +58,8 @@ final class HotWallets implements Wallets {
         this.due = due;
         nodes = settings.nodes().stream().map(EthereumPayments::new).toList();
         node = nodes.get(0);
-        sweeps = new AddressSweeps(session, payments, node);
+        states = new WalletStates(session, payments, nodes);
+        sweeps = new AddressSweeps(session, payments, states, node, this::fund);
         failures = new ItemFailures(session);
     }
 
@@ -83,48 +84,86 @@ final class HotWallets implements Wallets {
             try {
                 pay(withdrawal, head, nowMs);
             } catch (final NodeException ex) {
-                if (ItemFailures.isOutage(ex)) {
+                if (ex.isPassing()) {
                     due.postpone(withdrawal, nowMs);
+                } else {
+                    due.hold(withdrawal, "the asset cannot be sent at the moment", ex.getMessage(), nowMs);
+                }
+                if (ex.isOutage()) {
                     throw ex;
                 }
-                due.hold(withdrawal, "the asset cannot be sent at the moment", ex.getMessage(), nowMs);
             }
         }
         if (sweeps.isUnderWay()) {
-            sweep(head);
+            sweeps.doWork(head);
         }
         return withdrawals.size();
     }
 
     @Override
     public boolean isOvertaken(final Payment payment, final Head head) throws NodeException {
+        final String sender = OpenPayments.isSweep(payment)
+                ? session.own().deposit(-payment.wallet())
+                : wallets.get(payment.wallet());
         // Check the block hash too: after a reorg, the nonce may come from a chain that has not been scanned.
-        return nonce(payment.wallet(), head) > payment.nonce()
+        return states.nonce(sender, head) > payment.nonce()
                 && session.nodes().first().hash(head.height()).equals(Optional.of(head.hash()));
     }
 
     @Override
-    public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
-        final Price offered = payment.price();
+    public boolean isInTheWay(final Payment payment, final Payment.Output output) {
+        return states.isInTheWay(payment);
+    }
+
+    @Override
+    public boolean isMisdirected(final Payment payment, final Head head) throws NodeException {
         final Payment.Output output = payment.outputs().get(0);
-        final NetworkAsset asset = Objects.requireNonNullElse(settings.asset(output.asset()), settings.coin());
-        final long gas = node.replacementGas(wallets.get(payment.wallet()), output.address(), asset, output.units());
-        final Price now = node.price(Math.max(gas, offered.gas()));
+        try {
+            return states.isFrozen(output.address(), asset(output), head);
+        } catch (final NodeException ex) {
+            if (ex.isPassing()) {
+                throw ex;
+            }
+            // Nothing is proven, and a payment that is never broadcast would block its wallet.
+            return false;
+        }
+    }
+
+    @Override
+    public void settle(final Payment payment, final Head head) throws SQLException, NodeException {
+        if (OpenPayments.isSweep(payment)) {
+            sweeps.settle(payment, head);
+        }
+    }
+
+    @Override
+    public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
+        if (OpenPayments.isSweep(payment)) {
+            return sweeps.raise(payment, cause, head);
+        }
+        final String sender = wallets.get(payment.wallet());
+        final Payment.Output output = payment.outputs().get(0);
+        final Price offered = payment.price();
+        final long gas = output.leftOut()
+                ? node.price(sender, sender, settings.coin(), BigInteger.ZERO).gas()
+                : Math.max(offered.gas(), node.replacementGas(sender, output.address(), asset(output), output.units()));
+        final Price now = node.price(gas);
         if (offered.covers(now)
-                && (cause == Cause.REJECTED
-                        || cause == Cause.OVERDUE && payment.nonce() > nonce(payment.wallet(), head))) {
+                && (cause == Cause.REJECTED && payments.broadcast(payment) != Outcome.UNDERPRICED
+                        || cause == Cause.OVERDUE && payment.nonce() > states.nonce(sender, head))) {
             // The offered gas price is still sufficient, so raising it would not help.
             return null;
         }
         final Price affordable = now.within(settings.feeLimitUnits());
         final PaymentRequest request = payments.request();
-        request.number = payment.number();
-        request.price = affordable.orAbove(offered);
-        if (gas > offered.gas() && payments.broadcastError(payment) != null && exceedsFeeLimit(request.price)) {
+        request.price = affordable.orAbove(new Price(gas, offered.maxFee(), offered.priorityFee()));
+        if ((gas > offered.gas() || cause == Cause.CANCELLED)
+                && payments.broadcastError(payment) != null
+                && exceedsFeeLimit(request.price)) {
             // The previous version is in no mempool, so it need not be outbid.
             request.price = affordable;
         }
-        return payments.sign("raise", request);
+        return payments.replace(payment, request);
     }
 
     @Override
@@ -132,7 +171,7 @@ final class HotWallets implements Wallets {
         for (final String wallet : wallets) {
             failures.attempt("filling the nonces of " + wallet, () -> fillGaps(wallets.indexOf(wallet), head));
         }
-        sweep(head);
+        sweeps.doWork(head);
         final Map<String, String> balances = new TreeMap<>();
         for (final NetworkAsset asset : settings.assetsAndCoin()) {
             failures.attempt(
@@ -141,16 +180,23 @@ final class HotWallets implements Wallets {
         return balances;
     }
 
+    private NetworkAsset asset(final Payment.Output output) {
+        return Objects.requireNonNullElse(settings.asset(output.asset()), settings.coin());
+    }
+
     /** Sends an asset's excess to the cold address, and returns the wallets' free balance before the transfer. */
     private BigInteger store(final NetworkAsset asset, final Head head) throws SQLException, NodeException {
-        BigInteger sum = BigInteger.ZERO;
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            sum = sum.add(free(wallet, asset, head));
+        final BigInteger sum = free(IntStream.range(0, wallets.size()).boxed().toList(), asset, head);
+        // What a wallet cannot send pays no withdrawal, so it does not count towards the maximum.
+        final List<Integer> senders = due.excess(asset, sum).signum() > 0 ? states.senders(asset, head) : List.of();
+        final BigInteger excess = due.excess(asset, free(senders, asset, head));
+        if (excess.signum() == 0) {
+            return sum;
         }
-        final int richest = richest(asset, -1, head);
-        final BigInteger units = due.excess(asset, sum).min(spare(richest, asset, head));
+        final int richest = richest(senders, -1, asset, head);
+        final BigInteger units = excess.min(states.spare(richest, asset, head));
         if (units.signum() > 0) {
-            final String blocker = hasFees(richest, head)
+            final String blocker = states.hasFees(richest, head)
                     ? move(richest, 0, session.own().cold(), asset, units, head)
                     : gather(asset, units, head);
             if (blocker != null) {
@@ -160,48 +206,53 @@ final class HotWallets implements Wallets {
         return sum;
     }
 
-    private void sweep(final Head head) throws SQLException, NodeException {
-        sweeps.doWork(head, (account, units) -> {
-            final int wallet = choose(settings.coin(), units, head);
-            return wallet < 0
-                    ? "no wallet has enough of the coin that fees are paid in"
-                    : move(wallet, account, session.own().deposit(account), settings.coin(), units, head);
-        });
+    /** Sends an account's deposit address the gas for a sweep. */
+    private String fund(final int account, final BigInteger units, final Head head) throws SQLException, NodeException {
+        final int wallet = choose(settings.coin(), units, head);
+        return wallet < 0
+                ? "no wallet has enough of the coin that fees are paid in"
+                : move(wallet, account, session.own().deposit(account), settings.coin(), units, head);
     }
 
     private void pay(final Due withdrawal, final Head head, final long nowMs) throws SQLException, NodeException {
         NodeException failure = null;
         for (final int wallet : payers(withdrawal.asset(), withdrawal.units(), head)) {
+            final Price price;
             try {
-                payFrom(wallet, withdrawal, head, nowMs);
-                return;
+                price = payoutPrice(wallets.get(wallet), withdrawal);
             } catch (final NodeException ex) {
-                if (ex.isRefusal()) {
+                if (ex.isDefinite()) {
                     due.fail(withdrawal.id(), withdrawal.account(), ex.getMessage(), nowMs);
                     return;
                 }
-                if (ItemFailures.isOutage(ex)) {
+                if (ex.isPassing()) {
                     throw ex;
                 }
-                // A token's issuer may have frozen this wallet alone.
+                // A token's issuer may have frozen this wallet since the last block.
                 failure = ex;
+                continue;
             }
+            payFrom(wallet, price, withdrawal, head, nowMs);
+            return;
         }
         if (failure != null) {
             throw failure;
         }
+        if (states.senders(withdrawal.asset(), head).isEmpty() && !states.needHeldUpWallets()) {
+            throw NodeException.permanent("the token refuses transfers from every wallet");
+        }
         due.waits(withdrawal, WaitReason.FUNDS, gather(withdrawal.asset(), withdrawal.units(), head), nowMs);
     }
 
-    private void payFrom(final int wallet, final Due withdrawal, final Head head, final long nowMs)
+    private void payFrom(final int wallet, final Price price, final Due withdrawal, final Head head, final long nowMs)
             throws SQLException, NodeException {
-        final PaymentRequest request = request(wallet, head);
-        request.withdrawals = List.of(withdrawal.id());
-        request.price = payoutPrice(wallets.get(wallet), withdrawal);
-        if (exceedsFeeLimit(request.price)) {
+        if (exceedsFeeLimit(price)) {
             due.waits(withdrawal, WaitReason.FEES, "it would cost more than fee_limit", nowMs);
             return;
         }
+        final PaymentRequest request = request(wallet, head);
+        request.withdrawals = List.of(withdrawal.id());
+        request.price = price;
         if (!due.clearHold(withdrawal)) {
             return;
         }
@@ -212,8 +263,8 @@ final class HotWallets implements Wallets {
     }
 
     /**
-     * Returns a payout's gas price from the first node that can estimate it. If none can, the exception is a refusal
-     * only if every node refused.
+     * Returns a payout's gas price from the first node that can estimate it. If none can, the exception is definite
+     * only if every node's is.
      */
     private Price payoutPrice(final String sender, final Due withdrawal) throws NodeException {
         NodeException failure = null;
@@ -222,10 +273,10 @@ final class HotWallets implements Wallets {
                 return each.payoutPrice(
                         sender, withdrawal.address(), withdrawal.asset(), withdrawal.units(), settings.feeLimitUnits());
             } catch (final NodeException ex) {
-                if (ItemFailures.isOutage(ex)) {
+                if (ex.isOutage()) {
                     throw ex;
                 }
-                failure = failure == null || failure.isRefusal() ? ex : failure;
+                failure = failure == null || failure.isDefinite() || ex.isPassing() ? ex : failure;
             }
         }
         throw failure;
@@ -237,19 +288,24 @@ final class HotWallets implements Wallets {
 
     /** Returns the first wallet from {@link #payers}, or -1 if no wallet can pay. */
     private int choose(final NetworkAsset asset, final BigInteger units, final Head head) throws NodeException {
-        return payers(asset, units, head).stream().findFirst().orElse(-1);
+        final List<Integer> payers = payers(asset, units, head);
+        if (payers.isEmpty()) {
+            states.needHeldUpWallets();
+            return -1;
+        }
+        return payers.get(0);
     }
 
     /** The wallets that can pay, those with the fewest payments in flight first. */
     private List<Integer> payers(final NetworkAsset asset, final BigInteger units, final Head head)
             throws NodeException {
         final List<Integer> payers = new ArrayList<>();
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            if (hasFees(wallet, head) && spare(wallet, asset, head).compareTo(units) >= 0) {
+        for (final int wallet : states.senders(asset, head)) {
+            if (states.hasFees(wallet, head) && states.spare(wallet, asset, head).compareTo(units) >= 0) {
                 payers.add(wallet);
             }
         }
-        payers.sort(Comparator.comparingInt(wallet -> unmined(wallet).size()));
+        payers.sort(Comparator.comparingInt(wallet -> states.unmined(wallet).size()));
         return payers;
     }
 
@@ -258,23 +314,30 @@ final class HotWallets implements Wallets {
             throws SQLException, NodeException {
         final String gathering = "funds are being consolidated in one wallet";
         if (payments.unmined().stream()
+                .filter(payment -> !OpenPayments.isSweep(payment) && !payments.isRefused(payment))
                 .anyMatch(payment -> wallets.contains(payment.outputs().get(0).address()))) {
             return gathering;
         }
+        final List<Integer> senders = states.senders(asset, head);
         BigInteger sum = BigInteger.ZERO;
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            sum = sum.add(spare(wallet, asset, head).max(BigInteger.ZERO));
+        for (final int wallet : senders) {
+            sum = sum.add(states.spare(wallet, asset, head).max(BigInteger.ZERO));
         }
-        final int richest = richest(asset, -1, head);
-        final BigInteger lacking = units.subtract(spare(richest, asset, head));
-        final int giver = lacking.signum() > 0 ? richest(asset, richest, head) : richest;
         if (sum.compareTo(units) < 0) {
             sweeps.need(asset, units.subtract(sum));
-            return "the wallets have too little of it";
+            return states.needHeldUpWallets()
+                    ? "a refused payment holds up a wallet"
+                    : "the wallets have too little of it";
         }
+        final int richest = richest(states.receivers(asset, head), -1, asset, head);
+        if (richest < 0) {
+            return "no wallet may receive it";
+        }
+        final BigInteger lacking = units.subtract(states.spare(richest, asset, head));
+        final int giver = lacking.signum() > 0 ? richest(senders, richest, asset, head) : richest;
         final String blocker;
-        if (hasFees(giver, head)) {
-            blocker = move(giver, 0, wallets.get(richest), asset, lacking.min(spare(giver, asset, head)), head);
+        if (states.hasFees(giver, head)) {
+            blocker = move(giver, 0, wallets.get(richest), asset, lacking.min(states.spare(giver, asset, head)), head);
         } else {
             final BigInteger fees = settings.feeLimitUnits().shiftLeft(1);
             final int payer = choose(settings.coin(), fees, head);
@@ -293,6 +356,12 @@ final class HotWallets implements Wallets {
             final BigInteger units,
             final Head head)
             throws SQLException, NodeException {
+        if (states.isFrozen(recipient, asset, head)) {
+            return recipient + " could not send it on";
+        }
+        if (payments.wasJustCancelled(recipient, asset.asset())) {
+            return "the last transfer to " + recipient + " had to be cancelled";
+        }
         final PaymentRequest request = request(wallet, head);
         request.account = account;
         request.recipient = recipient;
@@ -309,9 +378,9 @@ final class HotWallets implements Wallets {
     /** Fills skipped nonces, which would prevent all later transactions from being mined. */
     private void fillGaps(final int wallet, final Head head) throws SQLException, NodeException {
         final TreeSet<Long> taken =
-                unmined(wallet).stream().map(Payment::nonce).collect(Collectors.toCollection(TreeSet::new));
+                states.unmined(wallet).stream().map(Payment::nonce).collect(Collectors.toCollection(TreeSet::new));
         int filled = 0;
-        for (long nonce = taken.isEmpty() ? 0 : nonce(wallet, head);
+        for (long nonce = taken.isEmpty() ? 0 : states.nonce(wallets.get(wallet), head);
                 taken.higher(nonce) != null && filled < MAX_FILLED;
                 nonce++) {
             if (!taken.contains(nonce)) {
@@ -331,70 +400,29 @@ final class HotWallets implements Wallets {
     private PaymentRequest request(final int wallet, final Head head) throws SQLException, NodeException {
         final PaymentRequest request = payments.request();
         request.wallet = wallet;
-        request.nonce = nonce(wallet, head);
+        request.nonce = states.nonce(wallets.get(wallet), head);
         return request;
     }
 
-    private int richest(final NetworkAsset asset, final int except, final Head head) throws NodeException {
+    /** Returns the candidate with the largest free balance, or -1 if there is none. */
+    private int richest(final List<Integer> candidates, final int except, final NetworkAsset asset, final Head head)
+            throws NodeException {
         int richest = -1;
-        for (int wallet = 0; wallet < wallets.size(); wallet++) {
+        for (final int wallet : candidates) {
             if (wallet != except
-                    && (richest < 0 || free(wallet, asset, head).compareTo(free(richest, asset, head)) > 0)) {
+                    && (richest < 0
+                            || states.free(wallet, asset, head).compareTo(states.free(richest, asset, head)) > 0)) {
                 richest = wallet;
             }
         }
         return richest;
     }
 
-    private boolean hasFees(final int wallet, final Head head) throws NodeException {
-        return spare(wallet, settings.coin(), head).signum() >= 0;
-    }
-
-    /** Returns a wallet's free balance, less its gas reserve. */
-    private BigInteger spare(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
-        return free(wallet, asset, head)
-                .subtract(asset.contract() == null ? settings.feeLimitUnits() : BigInteger.ZERO);
-    }
-
-    /** Returns a wallet's balance, less its unmined payments and their fees. */
-    private BigInteger free(final int wallet, final NetworkAsset asset, final Head head) throws NodeException {
-        final String key = wallet + " " + asset.asset();
-        if (!known(head).containsKey(key)) {
-            known.put(key, node.balance(wallets.get(wallet), asset, head.height()));
+    private BigInteger free(final List<Integer> some, final NetworkAsset asset, final Head head) throws NodeException {
+        BigInteger sum = BigInteger.ZERO;
+        for (final int wallet : some) {
+            sum = sum.add(states.free(wallet, asset, head));
         }
-        BigInteger free = known.get(key);
-        for (final Payment payment : unmined(wallet)) {
-            final Payment.Output output = payment.outputs().get(0);
-            free = free.subtract(output.asset().equals(asset.asset()) ? output.units() : BigInteger.ZERO)
-                    .subtract(asset.contract() == null ? payment.fee() : BigInteger.ZERO);
-        }
-        return free;
-    }
-
-    /** Returns the lowest nonce that any node reports, since one that is too high would leave a gap. */
-    private long nonce(final int wallet, final Head head) throws NodeException {
-        final String key = wallet + " nonce";
-        if (!known(head).containsKey(key)) {
-            long lowest = Long.MAX_VALUE;
-            for (final EthereumPayments each : nodes) {
-                lowest = Math.min(lowest, each.nonce(wallets.get(wallet), head.height()));
-            }
-            known.put(key, BigInteger.valueOf(lowest));
-        }
-        return known.get(key).longValue();
-    }
-
-    private Map<String, BigInteger> known(final Head head) {
-        if (!head.equals(knownAt)) {
-            known.clear();
-            knownAt = head;
-        }
-        return known;
-    }
-
-    private List<Payment> unmined(final int wallet) {
-        return payments.unmined().stream()
-                .filter(payment -> payment.wallet() == wallet)
-                .toList();
+        return sum;
     }
 }

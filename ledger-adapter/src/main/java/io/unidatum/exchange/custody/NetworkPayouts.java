@@ -4,12 +4,10 @@ import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Payment;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Pays a network's withdrawals and tracks each payment until it is mined. The vault signs only one payment per
@@ -35,7 +33,7 @@ final class NetworkPayouts {
     private final PaymentFinalizer ends;
     private final DueWithdrawals due;
     private final Wallets wallets;
-    private final ItemFailures failures;
+    private final PaymentDelivery delivery;
     private Map<String, String> freeBalances;
     private BigDecimal reserve;
     private long nextMs;
@@ -49,7 +47,7 @@ final class NetworkPayouts {
         ends = new PaymentFinalizer(session, payments, commands);
         due = new DueWithdrawals(session, payments, ends);
         wallets = Wallets.of(session, payments, due);
-        failures = new ItemFailures(session);
+        delivery = new PaymentDelivery(session, payments, ends, wallets);
     }
 
     /** Returns the payout fields of {@code /health}. */
@@ -66,12 +64,10 @@ final class NetworkPayouts {
         nextMs = nowMs + session.context().pollMs;
         final boolean isRound = nowMs >= nextRoundMs;
         payments.refresh(head, isRound);
-        int work = ends.doWork(head, nowMs);
+        int work = ends.doWork(wallets, head, nowMs);
         if (isRound) {
             nextRoundMs = nowMs + session.context().roundMs;
-            for (final Payment payment : payments.unmined()) {
-                failures.attempt("resending " + OpenPayments.name(payment), () -> push(payment, head));
-            }
+            delivery.doWork(head);
         }
         if (ends.hasUnrecordedPayments()) {
             session.alarm(
@@ -88,45 +84,6 @@ final class NetworkPayouts {
             watchReserve();
         }
         return work;
-    }
-
-    /** Rebroadcasts or replaces a payment: mempools evict, fees rise, and a crash may have prevented the broadcast. */
-    private void push(final Payment payment, final Head head) throws SQLException, NodeException {
-        final String about = OpenPayments.name(payment);
-        if (wallets.isOvertaken(payment, head)) {
-            if (payment.withdrawals().stream().noneMatch(ends::isOpen)) {
-                payments.close(payment);
-            }
-            session.alarm(
-                    about,
-                    about + " is in no block that was read, but its nonce or a coin of it is used: either somebody else"
-                            + " signs with the vault's keys, or earlier blocks have to be read");
-            return;
-        }
-        // Do not replace a payment that completed a withdrawal before a reorg. A replacement omits all ended
-        // withdrawals, so that one would never be paid.
-        final boolean isBooked = ends.isBooked(payment);
-        final boolean isUrgent = !isBooked
-                && payment.outputs().stream()
-                        .anyMatch(output ->
-                                output.withdrawal() != null && !output.leftOut() && !ends.isOpen(output.withdrawal()));
-        final boolean isOld = System.currentTimeMillis() - payment.signedMs()
-                >= TimeUnit.SECONDS.toMillis(session.settings().replaceAfterS());
-        if (!isUrgent) {
-            payments.post(payment);
-        }
-        String blocker = null;
-        if (isUrgent) {
-            blocker = wallets.raise(payment, Wallets.Cause.CANCELLED, head);
-        } else if (!isBooked && (isOld || payments.broadcastError(payment) != null)) {
-            blocker = wallets.raise(payment, isOld ? Wallets.Cause.OVERDUE : Wallets.Cause.REJECTED, head);
-        }
-        if (blocker != null || payments.broadcastError(payment) != null) {
-            session.waits(
-                    about, about + " is stuck: " + (blocker == null ? payments.broadcastError(payment) : blocker));
-        } else {
-            session.alerts().clear(about);
-        }
     }
 
     private void watchReserve() throws SQLException {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.AsyncRequest;
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Broadcast;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkAsset;
@@ -140,22 +141,8 @@ final class Nodes {
         return !blocks.isEmpty() && blocks.stream().allMatch(fact);
     }
 
-    /**
-     * Broadcasts a signed transaction to every node, since a single node could withhold it.
-     *
-     * @return null if any node accepted it, or else the last error.
-     */
-    String post(final String transaction) {
-        String refusal = null;
-        boolean isTaken = false;
-        for (final Network node : all) {
-            try {
-                node.post(transaction);
-                isTaken = true;
-            } catch (final NodeException ex) {
-                refusal = ex.getMessage();
-            }
-        }
-        return isTaken ? null : refusal;
+    /** Broadcasts a signed transaction to every node. */
+    Broadcast post(final String transaction) {
+        return Broadcast.to(all, transaction);
     }
 }

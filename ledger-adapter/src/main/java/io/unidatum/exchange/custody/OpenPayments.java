@@ -1,15 +1,22 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.custody.PaymentVersions.Version;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.network.Broadcast;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
 import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.ethereum.EthereumAddress;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,13 +24,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks signed payments until they are confirmed and recorded in the ledger. The vault's file is authoritative.
- * PostgreSQL stores the position from which to read it, so a restored database finds every payment signed since the
- * backup. Not thread safe.
+ * Tracks every outgoing transaction from its signature until it is confirmed and recorded in the ledger. Each version is
+ * stored before it is broadcast. Not thread safe.
+ *
+ * <p>The vault's file is authoritative. PostgreSQL stores the position from which to read it, so a restored database
+ * finds every payment signed since the backup. Only sweeps, which pay no third party, are not in that file. A sweep's
+ * number is negative, and its wallet is its account's id, negated.
  */
 final class OpenPayments {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenPayments.class);
@@ -33,6 +44,14 @@ final class OpenPayments {
             WHERE withdrawal_id = ? AND abs(extract(epoch FROM requested_at) * 1000 - ?) < 2
             ON CONFLICT (withdrawal_id) DO UPDATE SET transaction_ids = excluded.transaction_ids,
               sent_version = coalesce(network_payouts.sent_version, cardinality(network_payouts.transaction_ids))""";
+
+    /** A restored database may lack a withdrawal that the newest version leaves out, and that an older one still pays. */
+    private static final String LEFT_OUT = """
+            INSERT INTO network_payouts (network, transaction_ids, withdrawal_id, sent_version)
+            SELECT ?, ?, withdrawal_id, 0 FROM withdrawals
+            WHERE withdrawal_id = ? AND abs(extract(epoch FROM requested_at) * 1000 - ?) < 2 AND state = 1
+            ON CONFLICT DO NOTHING""";
+
     private static final String TAKEN = """
             UPDATE network_payouts SET sent_version = array_position(transaction_ids, t.id)
             FROM (SELECT ?::text AS name, ?::text AS id) t
@@ -47,13 +66,14 @@ final class OpenPayments {
 
     private final NetworkSession session;
     private final VaultClient vault;
+    private final PaymentVersions versions;
     private final TreeMap<Long, Payment> open = new TreeMap<>();
     private final Map<String, Mined> mined = new HashMap<>();
-    private final Map<Long, String> broadcastError = new HashMap<>();
     private final Map<Long, String> takenIds = new HashMap<>();
     private final Set<Long> released = new HashSet<>();
     private long next;
     private long recorded;
+    private long lastSweep;
     private boolean isComplete;
 
     /** The version of a payment that was mined. */
@@ -64,6 +84,9 @@ final class OpenPayments {
         this.vault = vault;
         next = session.list(FROM, row -> row.getLong(1)).get(0);
         recorded = next;
+        versions = new PaymentVersions(session);
+        versions.sweeps().forEach(sweep -> open.put(sweep.number(), sweep));
+        lastSweep = open.isEmpty() ? 0 : open.firstKey();
     }
 
     /**
@@ -74,10 +97,14 @@ final class OpenPayments {
      */
     void refresh(final Head head, final boolean queryVault) throws SQLException, NodeException {
         if (queryVault || !isComplete) {
+            // A response that was lost may have held a new version of any open payment.
+            final long first = isComplete ? next : oldest();
             isComplete = false;
-            for (final Payment payment : list(session.name(), next)) {
-                keep(payment);
-                next = payment.number() + 1;
+            for (final Payment payment : list(session.name(), first)) {
+                if (!isClosed(payment.number())) {
+                    keep(payment);
+                }
+                next = Math.max(next, payment.number() + 1);
             }
             isComplete = true;
         }
@@ -96,11 +123,15 @@ final class OpenPayments {
                 session.alerts().clear(name(payment));
             }
         }
-        final long from = open.isEmpty() ? next : Math.min(next, open.firstKey());
+        final long from = oldest();
         if (from != recorded) {
             session.change(DONE, from);
             recorded = from;
         }
+    }
+
+    static boolean isSweep(final Payment payment) {
+        return payment.number() < 0;
     }
 
     /** Returns a name for messages that stays the same when the payment is replaced. */
@@ -108,12 +139,12 @@ final class OpenPayments {
         return "payment " + payment.ids().get(0);
     }
 
-    /** Returns all open payments, oldest first. */
+    /** Returns all open payments: the sweeps, and then the vault's payments, oldest first. */
     List<Payment> all() {
         return List.copyOf(open.values());
     }
 
-    /** Returns the payments that are not yet mined, oldest first. */
+    /** Returns the payments that are not yet mined, in the order of {@link #all}. */
     List<Payment> unmined() {
         return open.values().stream()
                 .filter(payment -> mined(payment).isEmpty())
@@ -124,14 +155,34 @@ final class OpenPayments {
         return payment.ids().stream().map(mined::get).filter(Objects::nonNull).findFirst();
     }
 
-    /** Returns the error of a payment's last broadcast; null if a node accepted it. */
-    String broadcastError(final Payment payment) {
-        return broadcastError.get(payment.number());
+    /** Whether the ledger has seen one of the vault's payments, and has finished with it. */
+    boolean isClosed(final long number) {
+        return number < next && !open.containsKey(number);
     }
 
-    void close(final Payment payment) {
+    /** Returns the outcome of the last broadcast of a payment's newest version. */
+    Broadcast.Outcome broadcast(final Payment payment) {
+        return newest(payment).last().outcome();
+    }
+
+    /** Returns the error of that broadcast; null if a node accepted it. */
+    String broadcastError(final Payment payment) {
+        return newest(payment).last().reason();
+    }
+
+    /** Whether every node has refused the payment several times in a row. It can still be mined. */
+    boolean isRefused(final Payment payment) {
+        return newest(payment).isRefused();
+    }
+
+    /** See {@link PaymentVersions#wasJustCancelled}. */
+    boolean wasJustCancelled(final String recipient, final String asset) throws SQLException {
+        return versions.wasJustCancelled(recipient, asset);
+    }
+
+    void close(final Payment payment) throws SQLException {
+        versions.close(payment, recorded);
         open.remove(payment.number());
-        broadcastError.remove(payment.number());
         takenIds.remove(payment.number());
     }
 
@@ -154,35 +205,67 @@ final class OpenPayments {
         try {
             payment = vault.call(action, request, Payment.class).get(0);
         } catch (final NodeException ex) {
-            isComplete &= ex.isRefusal();
+            isComplete &= ex.isDefinite();
             return refusal(ex);
         }
         if (!payment.exists()) {
             released.add(payment.withdrawals().get(0).id());
             return null;
         }
-        keep(payment);
-        post(payment);
-        LOGGER.info(
-                "event=payment_sent network={} action={} number={} transaction={} withdrawals={} fee={} taken={}",
-                session.name(),
-                action,
-                payment.number(),
-                payment.ids().get(payment.ids().size() - 1),
-                payment.withdrawals().stream().map(Payment.Withdrawal::id).toList(),
-                payment.fee(),
-                broadcastError(payment) == null);
+        send(action, payment);
         return null;
     }
 
-    /** Signs a sweep through the vault and broadcasts it. Returns the reason for a failure, or null. */
-    String sweep(final PaymentRequest request) throws NodeException {
+    /**
+     * Signs and broadcasts a new version of one of the vault's payments, like {@link #sign}.
+     *
+     * @param payment marks the outputs that the new version leaves out, besides the withdrawals that have ended.
+     */
+    String replace(final Payment payment, final PaymentRequest request) throws SQLException, NodeException {
+        final List<Output> leftOut =
+                payment.outputs().stream().filter(Output::leftOut).toList();
+        request.number = payment.number();
+        request.withdrawals = leftOut.stream()
+                .map(Output::withdrawal)
+                .filter(Objects::nonNull)
+                .map(Payment.Withdrawal::id)
+                .toList();
+        return sign(leftOut.isEmpty() ? "raise" : "cancel", request);
+    }
+
+    /**
+     * Signs and broadcasts a sweep, like {@link #sign}.
+     *
+     * @param before the sweep that it replaces; null if there is none.
+     */
+    String sweep(final PaymentRequest request, final Output output, final Payment before)
+            throws SQLException, NodeException {
+        final String raw;
         try {
-            return session.nodes()
-                    .post(vault.call("sweep", request, String.class).get(0));
+            raw = vault.call("sweep", request, String.class).get(0);
         } catch (final NodeException ex) {
             return refusal(ex);
         }
+        final HexFormat hex = HexFormat.of();
+        final String id = "0x" + hex.formatHex(EthereumAddress.keccak(hex.parseHex(raw, 2, raw.length())));
+        final long nowMs = System.currentTimeMillis();
+        lastSweep = Math.min(-nowMs, lastSweep - 1);
+        send(
+                "sweep",
+                new Payment(
+                        before == null ? lastSweep : before.number(),
+                        session.name(),
+                        -request.account,
+                        request.nonce,
+                        List.of(),
+                        List.of(output),
+                        Stream.concat(before == null ? Stream.empty() : before.ids().stream(), Stream.of(id))
+                                .toList(),
+                        raw,
+                        request.price,
+                        request.price.total(),
+                        nowMs));
+        return null;
     }
 
     /** Releases a withdrawal at the vault. Returns null if it can be refunded, or else the reason why it cannot. */
@@ -231,33 +314,95 @@ final class OpenPayments {
         return all;
     }
 
+    /** Broadcasts a payment's newest version. */
     void post(final Payment payment) throws SQLException {
-        final String refusal = session.nodes().post(payment.raw());
-        broadcastError.put(payment.number(), refusal);
-        if (refusal == null) {
-            onTaken(payment, payment.ids().get(payment.ids().size() - 1));
-        }
+        post(payment, versions.newest(payment));
     }
 
-    /** Records the transaction id for customers, who see it only after a node has accepted the transaction. */
-    private void onTaken(final Payment payment, final String id) throws SQLException {
-        if (!payment.withdrawals().isEmpty() && !id.equals(takenIds.get(payment.number()))) {
-            session.change(
-                    TAKEN,
-                    id,
-                    payment.withdrawals().stream().map(Payment.Withdrawal::id).toArray(Long[]::new));
-            takenIds.put(payment.number(), id);
+    /** Broadcasts the newest version that leaves nothing out, and returns whether a node has taken it. */
+    boolean postComplete(final Payment payment) throws SQLException {
+        final Optional<Version> complete = payment.ids().stream()
+                .flatMap(id -> versions.find(id).stream())
+                .filter(version -> !version.omits())
+                .reduce((older, newer) -> newer);
+        return complete.isPresent() && post(payment, complete.get());
+    }
+
+    /** Broadcasts a version that pays at least what the one with this id does. */
+    void postBooked(final Payment payment, final String id) throws SQLException {
+        final Version newest = versions.newest(payment);
+        post(payment, newest.omits() ? versions.find(id).orElse(newest) : newest);
+    }
+
+    /** Returns the item under which an output's withdrawal is held. */
+    HeldItem heldItem(final Output output) {
+        final Payment.Withdrawal withdrawal = output.withdrawal();
+        return HeldItem.withdrawal(
+                withdrawal.id(), session.name(), withdrawal.account(), output.asset(), withdrawal.amount());
+    }
+
+    private long oldest() {
+        return Math.min(next, Objects.requireNonNullElse(open.ceilingKey(0L), next));
+    }
+
+    /** The caller's copy of a payment may be older than a replacement. */
+    private Version newest(final Payment payment) {
+        return versions.newest(open.getOrDefault(payment.number(), payment));
+    }
+
+    private void send(final String action, final Payment payment) throws SQLException {
+        keep(payment);
+        post(payment);
+        LOGGER.info(
+                "event=payment_sent network={} action={} number={} transaction={} withdrawals={} fee={} taken={}",
+                session.name(),
+                action,
+                payment.number(),
+                newest(payment).id(),
+                payment.withdrawals().stream().map(Payment.Withdrawal::id).toList(),
+                payment.fee(),
+                broadcastError(payment) == null);
+    }
+
+    private boolean post(final Payment payment, final Version version) throws SQLException {
+        final boolean isTaken = versions.post(version);
+        if (isTaken) {
+            onTaken(payment, version.id());
+        } else {
+            takenIds.remove(payment.number());
         }
+        return isTaken;
+    }
+
+    /**
+     * Records the transaction id for customers, who see it only after a node has accepted the transaction, and ends any
+     * hold that a refusal has caused.
+     */
+    private void onTaken(final Payment payment, final String id) throws SQLException {
+        if (payment.withdrawals().isEmpty() || id.equals(takenIds.get(payment.number()))) {
+            return;
+        }
+        final Long[] ids =
+                payment.withdrawals().stream().map(Payment.Withdrawal::id).toArray(Long[]::new);
+        session.database().change(connection -> {
+            Sql.change(connection, TAKEN, session.name(), id, ids);
+            for (final Output output : payment.outputs()) {
+                HeldItems.clear(connection, heldItem(output));
+            }
+        });
+        takenIds.put(payment.number(), id);
     }
 
     private void keep(final Payment payment) throws SQLException {
-        if (payment.equals(open.get(payment.number()))) {
+        final Payment before = open.get(payment.number());
+        if (payment.equals(before)) {
             return;
         }
-        for (final Payment.Output output : payment.outputs()) {
-            if (output.withdrawal() != null && !output.leftOut()) {
+        versions.add(payment, before);
+        for (final Output output : payment.outputs()) {
+            if (output.withdrawal() != null) {
                 session.change(
-                        SIGNED,
+                        output.leftOut() ? LEFT_OUT : SIGNED,
                         payment.ids().toArray(String[]::new),
                         output.withdrawal().id(),
                         TimeUnit.NANOSECONDS.toMillis(output.withdrawal().timeNs()));
@@ -267,7 +412,7 @@ final class OpenPayments {
     }
 
     private static String refusal(final NodeException failure) throws NodeException {
-        if (failure.isRefusal()) {
+        if (failure.isDefinite()) {
             return failure.getMessage();
         }
         throw failure;

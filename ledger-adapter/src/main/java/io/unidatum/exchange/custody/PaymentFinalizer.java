@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PaymentFinalizer {
     static final String FAILED_ON_NETWORK = "the payment has failed on the network";
+    static final String REFUSED_BY_NETWORK = "the network has refused the payment";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PaymentFinalizer.class);
     private static final int MAX_REASON = 64;
@@ -63,7 +65,7 @@ final class PaymentFinalizer {
         failures = new ItemFailures(session);
     }
 
-    int doWork(final Head head, final long nowMs) throws SQLException, NodeException {
+    int doWork(final Wallets wallets, final Head head, final long nowMs) throws SQLException, NodeException {
         final int outcomes = commands.collect(this::onOutcome);
         if (commands.problem() != null) {
             session.waits("ends", commands.problem());
@@ -79,7 +81,7 @@ final class PaymentFinalizer {
             final Mined version = mined.get(payment);
             failures.attempt(
                     "confirming the payments of block " + version.height(),
-                    () -> closeIfOver(payment, version, head, nowMs));
+                    () -> closeIfOver(wallets, payment, version, head, nowMs));
         }
         return outcomes + open - payments.all().size();
     }
@@ -89,14 +91,14 @@ final class PaymentFinalizer {
         return state(withdrawal) == OPEN;
     }
 
-    /**
-     * Whether the ledger shows a withdrawal as completed by this payment. If so, it must be paid even after a reorg.
-     */
-    boolean isBooked(final Payment payment) {
+    /** Returns the version by which the ledger shows a withdrawal as completed. It must be paid even after a reorg. */
+    Optional<String> bookedVersion(final Payment payment) {
         return payment.withdrawals().stream()
                 .map(withdrawal -> states.getOrDefault(key(withdrawal), Booked.NOT))
-                .anyMatch(booked -> booked.state() == COMPLETED
-                        && payment.ids().stream().anyMatch(id -> id.endsWith(String.valueOf(booked.transaction()))));
+                .filter(booked -> booked.state() == COMPLETED)
+                .flatMap(booked ->
+                        payment.ids().stream().filter(id -> id.endsWith(String.valueOf(booked.transaction()))))
+                .findFirst();
     }
 
     /** Whether a payment on any network may have been made without being debited from the customer's balance. */
@@ -140,19 +142,24 @@ final class PaymentFinalizer {
         return found;
     }
 
-    private void closeIfOver(final Payment payment, final Mined mined, final Head head, final long nowMs)
+    private void closeIfOver(
+            final Wallets wallets, final Payment payment, final Mined mined, final Head head, final long nowMs)
             throws SQLException, NodeException {
         boolean isOver = true;
         for (final Output output : payment.outputs()) {
-            isOver &= follow(output, mined, head, nowMs);
+            isOver &= follow(payment, output, mined, head, nowMs);
         }
         if (isOver) {
-            payments.close(payment);
+            failures.attempt("closing " + OpenPayments.name(payment), () -> {
+                wallets.settle(payment, head);
+                payments.close(payment);
+            });
         }
     }
 
     /** Processes one output of a mined payment, and returns whether it is finished. */
-    private boolean follow(final Output output, final Mined mined, final Head head, final long nowMs)
+    private boolean follow(
+            final Payment payment, final Output output, final Mined mined, final Head head, final long nowMs)
             throws SQLException, NodeException {
         final NetworkSettings settings = session.settings();
         final NetworkAsset asset = Objects.requireNonNullElse(settings.asset(output.asset()), settings.coin());
@@ -168,7 +175,9 @@ final class PaymentFinalizer {
             return false;
         }
         final String id = mined.transaction();
-        final Predicate<Block> pays = block -> block.pays(id, output.address(), output.asset());
+        // Another withdrawal of a batch may have paid the same address.
+        final boolean isLeftOut = output.leftOut() && id.equals(payment.ids().get(payment.ids().size() - 1));
+        final Predicate<Block> pays = block -> !isLeftOut && block.pays(id, output.address(), output.asset());
         final boolean isPaid = session.nodes().confirm(mined.height(), true, pays);
         if (!isPaid
                 && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.hasOutcome(id)))) {
@@ -189,7 +198,7 @@ final class PaymentFinalizer {
                     "complete-withdrawal",
                     nowMs);
         } else {
-            fail(withdrawal.id(), withdrawal.account(), FAILED_ON_NETWORK, nowMs);
+            fail(withdrawal.id(), withdrawal.account(), output.leftOut() ? REFUSED_BY_NETWORK : FAILED_ON_NETWORK, nowMs);
         }
         return false;
     }

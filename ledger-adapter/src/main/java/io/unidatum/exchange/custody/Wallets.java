@@ -12,7 +12,7 @@ import java.util.Map;
 interface Wallets {
     /** The reason why an unmined payment may need replacing. */
     enum Cause {
-        /** The payment includes a withdrawal that was ended by other means. */
+        /** The payment's outputs have to change, whatever its price. */
         CANCELLED,
         /** The payment is still unmined after {@code replace_after_s}. */
         OVERDUE,
@@ -49,9 +49,23 @@ interface Wallets {
     /**
      * Replaces an unmined payment with one that offers a higher fee.
      *
+     * @param payment marks the outputs to leave out; see {@link OpenPayments#replace}.
      * @return the reason for a failure; null if the payment was replaced or needs no replacement.
      */
     String raise(Payment payment, Cause cause, Head head) throws SQLException, NodeException;
+
+    /** Whether a refused payment must leave out a withdrawal, because other work cannot pass it. */
+    default boolean isInTheWay(final Payment payment, final Payment.Output output) {
+        return false;
+    }
+
+    /** Whether a transfer between the exchange's own addresses goes to one that provably cannot send it on. */
+    default boolean isMisdirected(final Payment payment, final Head head) throws NodeException {
+        return false;
+    }
+
+    /** Finishes a payment that is confirmed or overtaken. It stays open until this method succeeds. */
+    default void settle(final Payment payment, final Head head) throws SQLException, NodeException {}
 
     /** Keeps the wallets able to pay and moves any excess to the cold address. Returns the free balances by asset. */
     Map<String, String> maintain(Head head) throws SQLException, NodeException;

@@ -16,7 +16,10 @@ public enum PaymentOutcome {
     /** The payment was mined and did not revert. */
     EXECUTED,
 
-    /** The payment reverted in a confirmed block. Its nonce is used, so no other version can be mined. */
+    /**
+     * The payment reverted in a confirmed block, or an empty transfer took its place there. Its nonce is used, so no
+     * other version can be mined.
+     */
     REVERTED,
 
     UNKNOWN;
@@ -48,10 +51,12 @@ public enum PaymentOutcome {
             if (receipt.isEmpty()) {
                 continue;
             }
-            if (receipt.get().number("status").signum() != 0) {
+            final Payment.Output output = payment.outputs().get(0);
+            final boolean isEmpty =
+                    output.leftOut() && id.equals(payment.ids().get(payment.ids().size() - 1));
+            if (!isEmpty && receipt.get().number("status").signum() != 0) {
                 return EXECUTED;
             }
-            final Payment.Output output = payment.outputs().get(0);
             final Head head = new Ethereum(network, node, List.of()).head();
             final long height = Quantity.readLong(receipt.get().text("blockNumber"));
             final boolean isConfirmed = network.confirmations(network.asset(output.asset()))

@@ -1,0 +1,205 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.custody.Wallets.Cause;
+import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.ledger.held.HeldItems;
+import io.unidatum.exchange.network.Broadcast.Outcome;
+import io.unidatum.exchange.network.Head;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.Payment.Output;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Gets signed payments of every kind into a block. Once a round, each is broadcast again, because mempools evict, and
+ * is replaced if its price or its outputs have to change. Not thread safe.
+ *
+ * <p>A withdrawal that the network refuses is held. It is left out of the next version if operators reject it, or if it
+ * is in the way of other work. Nothing is refunded here: any version may still be mined, and {@link PaymentFinalizer}
+ * acts on the one that is.
+ */
+final class PaymentDelivery {
+    private static final String REJECTED = """
+            SELECT item::bigint FROM held_items
+            WHERE network = ? AND kind = 'withdrawal' AND item = ANY (?) AND state = 'rejected'""";
+
+    private final NetworkSession session;
+    private final OpenPayments payments;
+    private final PaymentFinalizer ends;
+    private final Wallets wallets;
+    private final ItemFailures failures;
+    private Set<Long> rejected = Set.of();
+
+    PaymentDelivery(
+            final NetworkSession session,
+            final OpenPayments payments,
+            final PaymentFinalizer ends,
+            final Wallets wallets) {
+        this.session = session;
+        this.payments = payments;
+        this.ends = ends;
+        this.wallets = wallets;
+        failures = new ItemFailures(session);
+    }
+
+    /** Runs one round. */
+    void doWork(final Head head) throws SQLException, NodeException {
+        final List<Payment> unmined = payments.unmined();
+        final String[] ids = unmined.stream()
+                .flatMap(payment -> payment.withdrawals().stream())
+                .map(withdrawal -> Long.toString(withdrawal.id()))
+                .toArray(String[]::new);
+        rejected = ids.length == 0 ? Set.of() : Set.copyOf(session.list(REJECTED, row -> row.getLong(1), (Object) ids));
+        for (final Payment payment : unmined) {
+            failures.attempt("resending " + OpenPayments.name(payment), () -> deliver(payment, head));
+        }
+    }
+
+    private void deliver(final Payment payment, final Head head) throws SQLException, NodeException {
+        if (wallets.isOvertaken(payment, head)) {
+            onOvertaken(payment, head);
+            return;
+        }
+        final Optional<String> booked = ends.bookedVersion(payment);
+        String blocker = null;
+        if (booked.isPresent()) {
+            // A reorg has dropped the version that completed a withdrawal. A replacement would omit that withdrawal,
+            // since it has ended, and it would never be paid.
+            payments.postBooked(payment, booked.get());
+        } else {
+            blocker = push(payment, head);
+        }
+        final String about = OpenPayments.name(payment);
+        final String trouble = blocker == null ? payments.broadcastError(payment) : blocker;
+        if (trouble == null) {
+            session.alerts().clear(about);
+        } else {
+            session.waits(about, about + " is stuck: " + trouble);
+        }
+    }
+
+    private void onOvertaken(final Payment payment, final Head head) throws SQLException, NodeException {
+        if (payment.withdrawals().stream().noneMatch(ends::isOpen)) {
+            wallets.settle(payment, head);
+            payments.close(payment);
+        }
+        // A sweep loses against any earlier one that a restored database lacks. If funds have left the address in
+        // another way, settling it has raised the alarm.
+        if (!OpenPayments.isSweep(payment)) {
+            final String about = OpenPayments.name(payment);
+            session.alarm(
+                    about,
+                    about + " is in no block that was read, but its nonce or a coin of it is used: either somebody else"
+                            + " signs with the vault's keys, or earlier blocks have to be read");
+        }
+    }
+
+    /** Broadcasts and replaces a payment. Returns the reason why a replacement has failed, or null. */
+    private String push(final Payment payment, final Head head) throws SQLException, NodeException {
+        if (isObsolete(payment, head)) {
+            return wallets.raise(leavingOut(payment, this::isUnwanted), Cause.CANCELLED, head);
+        }
+        if (mayBeRevived(payment) && payments.postComplete(payment)) {
+            return wallets.raise(leavingOut(payment, output -> false), Cause.CANCELLED, head);
+        }
+        payments.post(payment);
+        if (payments.isRefused(payment)) {
+            hold(payment);
+            final Predicate<Output> givesWay = output -> !output.leftOut()
+                    && (output.withdrawal() == null
+                            ? output.units().signum() > 0
+                            : wallets.isInTheWay(payment, output));
+            if (payment.outputs().stream().anyMatch(givesWay)) {
+                return wallets.raise(leavingOut(payment, givesWay.or(this::isUnwanted)), Cause.CANCELLED, head);
+            }
+        }
+        final Outcome outcome = payments.broadcast(payment);
+        final boolean isOverdue = outcome != Outcome.REFUSED
+                && System.currentTimeMillis() - payment.signedMs()
+                        >= TimeUnit.SECONDS.toMillis(session.settings().replaceAfterS());
+        if (outcome == Outcome.TAKEN && !isOverdue) {
+            return null;
+        }
+        return wallets.raise(leavingOut(payment, Output::leftOut), isOverdue ? Cause.OVERDUE : Cause.REJECTED, head);
+    }
+
+    /** Whether the newest version pays something that must not be paid any more. It is then not broadcast again. */
+    private boolean isObsolete(final Payment payment, final Head head) throws NodeException {
+        if (payment.withdrawals().isEmpty()) {
+            return !payment.outputs().get(0).leftOut() && wallets.isMisdirected(payment, head);
+        }
+        return payment.outputs().stream().anyMatch(output -> !output.leftOut() && !isOwed(output));
+    }
+
+    /**
+     * Whether withdrawals were left out only to let others pass, and no node has taken that version either. The nodes
+     * may then have refused everything for a while, which is no reason for a refund.
+     */
+    private boolean mayBeRevived(final Payment payment) {
+        return payments.broadcast(payment) != Outcome.TAKEN
+                && payment.outputs().stream().anyMatch(Output::leftOut)
+                && payment.outputs().stream().allMatch(this::isOwed);
+    }
+
+    private boolean isOwed(final Output output) {
+        return output.withdrawal() != null
+                && ends.isOpen(output.withdrawal())
+                && !rejected.contains(output.withdrawal().id());
+    }
+
+    private boolean isUnwanted(final Output output) {
+        return output.leftOut() || !isOwed(output);
+    }
+
+    /**
+     * Marks the outputs that the vault is asked to leave out. It leaves out ended withdrawals by itself. All open
+     * withdrawals to one address share their fate, since a block shows only whether the address was paid.
+     */
+    private Payment leavingOut(final Payment payment, final Predicate<Output> isLeftOut) {
+        final Predicate<Output> isOpen = output -> output.withdrawal() == null || ends.isOpen(output.withdrawal());
+        final Set<String> addresses = new HashSet<>();
+        payment.outputs().stream().filter(isOpen.and(isLeftOut)).forEach(output -> addresses.add(output.address()));
+        final List<Output> outputs = payment.outputs().stream()
+                .map(output -> new Output(
+                        output.address(),
+                        output.asset(),
+                        output.units(),
+                        output.withdrawal(),
+                        isOpen.test(output) && addresses.contains(output.address())))
+                .toList();
+        return new Payment(
+                payment.number(),
+                payment.network(),
+                payment.wallet(),
+                payment.nonce(),
+                payment.coins(),
+                outputs,
+                payment.ids(),
+                payment.raw(),
+                payment.price(),
+                payment.fee(),
+                payment.signedMs());
+    }
+
+    /** Holds a refused payment's withdrawals. If operators have released one, the last broadcast was its new attempt. */
+    private void hold(final Payment payment) throws SQLException {
+        final String detail = OpenPayments.name(payment) + ": " + payments.broadcastError(payment);
+        final List<Output> owed = payment.outputs().stream().filter(this::isOwed).toList();
+        if (owed.isEmpty()) {
+            return;
+        }
+        session.database().change(connection -> {
+            for (final Output output : owed) {
+                final HeldItem item = payments.heldItem(output);
+                HeldItems.reopen(connection, item);
+                HeldItems.hold(connection, item, "the network refuses the payment", detail);
+            }
+        });
+    }
+}
