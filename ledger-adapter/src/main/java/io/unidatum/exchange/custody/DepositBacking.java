@@ -95,10 +95,17 @@ final class DepositBacking {
         final List<String> wallets = session.own().wallets();
         // With manual payouts there is no hot wallet, so simulate a transfer to the deposit address of account 0. That
         // account does not exist, so the address is ours and unused.
-        final String recipient =
-                wallets.isEmpty() ? session.own().deposit(0) : wallets.get((int) (deposit.account() % wallets.size()));
-        final List<Optional<String>> obstacles = AsyncRequest.each(
-                simulations, node -> node.blocker(deposit.address(), recipient, asset, units, head.height()));
-        return obstacles.stream().flatMap(Optional::stream).findFirst().orElse(null);
+        final List<String> recipients = wallets.isEmpty() ? List.of(session.own().deposit(0)) : wallets;
+        Optional<String> obstacle = Optional.empty();
+        // Some tokens refuse a frozen recipient. The deposit can be swept as long as any wallet may receive it.
+        for (final String recipient : recipients) {
+            final List<Optional<String>> obstacles = AsyncRequest.each(
+                    simulations, node -> node.blocker(deposit.address(), recipient, asset, units, head.height()));
+            obstacle = obstacles.stream().flatMap(Optional::stream).findFirst();
+            if (obstacle.isEmpty()) {
+                break;
+            }
+        }
+        return obstacle.orElse(null);
     }
 }

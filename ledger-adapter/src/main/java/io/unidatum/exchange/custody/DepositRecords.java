@@ -30,6 +30,7 @@ final class DepositRecords {
             ON CONFLICT (deposit_id) DO UPDATE SET block_height = excluded.block_height, units = excluded.units,
               amount = CASE WHEN d.state IN ('gone', 'waiting') THEN excluded.amount ELSE d.amount END,
               missing_units = CASE WHEN d.state = 'gone' THEN 0 ELSE d.missing_units END, swept_height = NULL,
+              is_measured = false,
               state = CASE WHEN d.state IN ('gone', 'waiting') THEN excluded.state
                 WHEN d.state IN ('lost', 'written_off') THEN 'due' ELSE d.state END
             WHERE d.state IN ('gone', 'waiting') OR excluded.block_height IS NOT NULL AND d.units = excluded.units""";

@@ -48,7 +48,7 @@ final class DepositReports {
         for (final Block block : session.nodes().blocks(height, false)) {
             for (final Doubt doubt : block.doubts()) {
                 if (doubt.transaction().equals(deposit.transaction()) && !hasIt.test(block)) {
-                    throw new NodeException(doubt.reason());
+                    throw NodeException.permanent(doubt.reason());
                 }
             }
         }

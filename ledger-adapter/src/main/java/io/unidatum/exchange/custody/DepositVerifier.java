@@ -89,6 +89,9 @@ final class DepositVerifier {
                 return new Verdict(missing, null, null);
             }
         } catch (final NodeException ex) {
+            if (ex.isPassing()) {
+                throw ex;
+            }
             return new Verdict(missing, UNCONFIRMED, ex.getMessage());
         }
         return new Verdict(
@@ -104,7 +107,9 @@ final class DepositVerifier {
         // A credit is final, so a release applies only if the backed amount is at least what the operators were shown.
         final boolean isReleased =
                 deposit.hold() == State.RELEASED && amount > 0 && missing.compareTo(deposit.missing()) <= 0;
-        if (amount < deposit.amountIn(asset) && !isReleased) {
+        // Anyone can send a deposit below the minimum at almost no cost, so its backed part needs no decision.
+        final boolean isSmall = deposit.amountIn(asset) < asset.minimumAmount();
+        if (amount < deposit.amountIn(asset) && !isReleased && !isSmall) {
             return new Verdict(
                     missing,
                     "only " + Decimal8.format(amount) + " " + asset.asset() + " of it has arrived",

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 final class NetworkCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkCredits.class);
     private static final String LOST = "lost";
+    private static final String NO_ANSWER = "no answer about ";
 
     /** A step stops processing deposits after this time, because payouts run on the same thread. */
     private static final long MAX_STEP_NS = TimeUnit.SECONDS.toNanos(2);
@@ -74,6 +75,7 @@ final class NetworkCredits {
     private final DepositVerifier verifier;
     private final DepositChecks checks;
     private final HeldDeposits held;
+    private final SmallDeposits small;
     private final FlowAttribution attribution;
     private final Map<String, String> unclaimed = new HashMap<>();
 
@@ -93,6 +95,7 @@ final class NetworkCredits {
         verifier = new DepositVerifier(session, balances);
         checks = new DepositChecks(session);
         held = new HeldDeposits(session);
+        small = new SmallDeposits(session, balances);
         attribution = new FlowAttribution(session);
     }
 
@@ -117,6 +120,7 @@ final class NetworkCredits {
         if (!settings.isBitcoin()) {
             balances.prepare(unconfirmed, head);
             work += attribution.doWork(nowMs);
+            work += small.doWork(head, inFlight.keySet(), nowMs);
         }
         if (mayCredit()) {
             work += creditDue(head, nowMs);
@@ -182,6 +186,10 @@ final class NetworkCredits {
             if (units.isEmpty()) {
                 return 0;
             }
+            if (asset.amount(units.get()).equals(Optional.of(0L))) {
+                unclaimed.put(deposit.id(), "nothing of it has arrived");
+                return 1;
+            }
             if (checks.areNeeded(deposit)) {
                 checks.submit(deposit, asset, units.get());
                 return 1;
@@ -207,6 +215,7 @@ final class NetworkCredits {
             onNodeFailure(deposit, ex, nowMs);
             return Optional.empty();
         }
+        session.alerts().clear(NO_ANSWER + deposit.id());
         if (verdict.isEmpty()) {
             postponedUntilMs.put(deposit.id(), nowMs + session.context().retryMs);
             return Optional.empty();
@@ -221,12 +230,13 @@ final class NetworkCredits {
         return Optional.empty();
     }
 
-    /** A node failure is not evidence against the deposit, so it does not undo a release. */
+    /** A node failure is not evidence against the deposit. It undoes no release, and only a permanent one holds it. */
     private void onNodeFailure(final OpenDeposit deposit, final NodeException failure, final long nowMs)
             throws SQLException {
-        if (deposit.hold() == State.RELEASED) {
+        if (deposit.hold() == State.RELEASED || failure.isPassing()) {
             postponedUntilMs.put(deposit.id(), nowMs + session.context().roundMs);
-            session.waits(deposit.id(), "deposit " + deposit.id() + " waits: " + failure.getMessage());
+            session.waits(
+                    NO_ANSWER + deposit.id(), "deposit " + deposit.id() + " waits for a node: " + failure.getMessage());
         } else {
             held.record(
                     deposit,
