@@ -6,15 +6,14 @@ import java.util.Set;
 
 /**
  * Computes what a transaction cost its sender. No receipt states the total, and each family of chains adds charges of
- * its own, so {@code exchange test-network} compares this formula with the senders' balances.
+ * its own, so {@code exchange test-network} compares this formula with the senders' balances. Blobs are
+ * left out, since the exchange sends none.
  */
 final class TransactionFee {
     /** The fields of a receipt that the formula reads. */
     static final Set<String> FIELDS = Set.of(
             "gasUsed",
             "effectiveGasPrice",
-            "blobGasUsed",
-            "blobGasPrice",
             "l1Fee",
             "operatorFeeScalar",
             "operatorFeeConstant",
@@ -27,9 +26,8 @@ final class TransactionFee {
 
     static BigInteger of(final Fields receipt) throws NodeException {
         final BigInteger gas = receipt.number("gasUsed").multiply(receipt.numberOrZero("effectiveGasPrice"));
-        final BigInteger blobs = receipt.numberOrZero("blobGasUsed").multiply(receipt.numberOrZero("blobGasPrice"));
         // Rollups also charge for the data that they publish on Ethereum.
-        return gas.add(blobs).add(receipt.numberOrZero("l1Fee")).add(operatorFee(receipt));
+        return gas.add(receipt.numberOrZero("l1Fee")).add(operatorFee(receipt));
     }
 
     /** The OP Stack's upgrade Jovian changed the scalar's unit, and added the field that tells its receipts apart. */
