@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.unidatum.exchange.devnet.Chain.Placed;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -15,6 +16,7 @@ import java.util.List;
 /** Builds the node's JSON responses. */
 final class NodeJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final int MAX_YEAR = 9_999;
 
     private NodeJson() {}
 
@@ -82,10 +84,17 @@ final class NodeJson {
         return json.put("active", true).put("blocks_validated", 0);
     }
 
-    /** Formats local time without a zone, as the real node does. */
+    /**
+     * Formats local time without a zone, as the real node does.
+     *
+     * @throws DateTimeException if Python cannot represent the year, as with a timestamp in milliseconds.
+     */
     private static String time(final long seconds) {
-        return LocalDateTime.ofInstant(Instant.ofEpochSecond(seconds), ZoneId.systemDefault())
-                .format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
+        final LocalDateTime time = LocalDateTime.ofInstant(Instant.ofEpochSecond(seconds), ZoneId.systemDefault());
+        if (time.getYear() < 1 || time.getYear() > MAX_YEAR) {
+            throw new DateTimeException("year " + time.getYear() + " is out of range");
+        }
+        return time.format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
     }
 
     /** Amounts are JSON floats here, as on the real node. */

@@ -11,6 +11,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.util.Optional;
 
 /** The HTTP API of a {@link NodeState}. Runs on the node's event loop only. */
@@ -45,7 +46,17 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
         router.get("/balance/:address").handler(this::balance);
         router.post("/faucet/:address")
                 .handler(ctx -> respond(ctx, ERROR, NodeJson.detail("the faucet does not work on this version")));
+        router.route().failureHandler(NodeRoutes::onFailure);
         return router;
+    }
+
+    /** The real node mines a transfer with any timestamp, and then fails on every response that would include it. */
+    private static void onFailure(final RoutingContext ctx) {
+        if (ctx.failure() instanceof DateTimeException) {
+            respond(ctx, ERROR, NodeJson.detail("Internal Server Error"));
+        } else {
+            ctx.next();
+        }
     }
 
     private void restart(final RoutingContext ctx) {

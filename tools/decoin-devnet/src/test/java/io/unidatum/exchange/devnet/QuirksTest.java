@@ -47,6 +47,25 @@ class QuirksTest {
     }
 
     @Test
+    void shouldMineButNeverShowATransferWithATimestampInMilliseconds() throws Exception {
+        fund(ALICE, 1_000);
+        node.faults().mining(false);
+        final String id = postedId(ALICE.sign(
+                TestKey.unsigned(ALICE.address(), BOB.address(), 1, 0).put("timestamp", 1_700_000_000_000L)));
+        assertThat(client.get("/mempool").status()).isEqualTo(500);
+
+        node.faults().mining(true);
+        await().atMost(DEADLINE).until(() -> client.height() == 2);
+
+        assertThat(balance(BOB.address())).isOne();
+        assertThat(client.get("/mempool").status()).isEqualTo(200);
+        for (final String path : List.of(
+                "/block/2", "/transaction/" + id, "/transactions/" + ALICE.address(), "/transactions/" + BOB.address())) {
+            assertThat(client.get(path).status()).as(path).isEqualTo(500);
+        }
+    }
+
+    @Test
     void shouldMakeABlockOnlyWhenThereIsSomethingToPutIntoIt() throws Exception {
         fund(ALICE, 1_000);
         await().during(Duration.ofMillis(200)).atMost(DEADLINE).until(() -> client.height() == 1);
