@@ -106,10 +106,19 @@ public abstract class ChainHarness implements AutoCloseable {
 
     /** Pays an amount in base units from an external wallet, with a signed transfer. */
     public final Transfer payFromOutside(final String address, final long amount) {
+        return payFromOutside(address, amount, TIME);
+    }
+
+    /** Pays with a timestamp in milliseconds. The node never serves that block, nor the address's history. */
+    public final void payInMilliseconds(final String address, final long amount) {
+        payFromOutside(address, amount, TimeUnit.SECONDS.toMillis(TIME));
+    }
+
+    private Transfer payFromOutside(final String address, final long amount, final long timestamp) {
         final byte[] publicKey = OUTSIDE.publicKey(OUTSIDE_PATH);
         mint(Transfer.SYSTEM, DecoinAddress.of(publicKey), amount);
         final Transfer transfer =
-                new Transfer(DecoinAddress.of(publicKey), address, amount, noFee(), ++outsideNonce, TIME);
+                new Transfer(DecoinAddress.of(publicKey), address, amount, noFee(), ++outsideNonce, timestamp);
         client.post(transfer.signedBody(publicKey, OUTSIDE.sign(OUTSIDE_PATH, transfer.signedBytes())))
                 .join();
         return transfer;

@@ -130,6 +130,30 @@ class AdoptionTest {
     }
 
     @Test
+    void shouldAdoptAPayoutInABlockThatTheNodeDoesNotServe() throws Exception {
+        start(CustodyMode.POOLED);
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.backUpRecords();
+        harness.node().faults().mining(false);
+        final String address = harness.outsider();
+        final long id = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, address);
+        harness.runUntil("posted", () -> !harness.client().transactions(address).join().isEmpty());
+        harness.crash();
+        harness.payInMilliseconds(harness.outsider(), 1);
+        harness.node().faults().mining(true);
+        harness.restoreRecords();
+
+        start(CustodyMode.POOLED);
+        awaitStop("older than the chain");
+        harness.runUntil("mined", () -> harness.balance(address) == DEC);
+        harness.resume("ADOPT");
+        harness.runUntil("completed", () -> isCompleted(id) && harness.isAtRest());
+
+        assertThat(harness.received(address)).isEqualTo(1);
+        harness.assertChainEqualsLedger();
+    }
+
+    @Test
     void shouldBuildTheRecordsFromNothingButTheChain() throws Exception {
         start(CustodyMode.POOLED);
         final String deposit = harness.depositAddress(FIRST + 2);

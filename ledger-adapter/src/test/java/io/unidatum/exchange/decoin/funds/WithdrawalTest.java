@@ -8,6 +8,7 @@ import io.unidatum.exchange.custody.PayoutViews;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
+import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -301,7 +302,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldPayWithANewTransferWhatTheNodeRefuses() throws Exception {
+    void shouldPayAgainOnlyOnceARefusedTransferCanNoLongerBeMined() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
         final String address = harness.outsider();
@@ -309,15 +310,38 @@ class WithdrawalTest {
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, address);
         harness.runUntil(
                 "two failed",
-                () -> harness.number("SELECT count(*) FROM settlement_transfers WHERE"
-                                + " kind = 'payout' AND state = 'failed'")
-                        >= 2);
+                () -> harness.number("SELECT count(*) FROM settlement_transfers WHERE state = 'failed'") >= 2);
         harness.node().faults().post(Fault.NONE);
         runUntilEnded(1);
         harness.runUntil("at rest", harness::isAtRest);
+
         assertThat(harness.received(address)).isEqualTo(1);
-        assertThat(harness.number("SELECT attempts FROM withdrawal_payouts")).isGreaterThanOrEqualTo(3);
+        assertThat(harness.number("SELECT attempts FROM withdrawal_payouts")).isEqualTo(2);
+        assertThat(harness.text("SELECT kind FROM settlement_transfers WHERE state = 'confirmed'"
+                        + " AND kind <> 'settlement' ORDER BY block_height LIMIT 1"))
+                .isEqualTo("block");
         harness.assertChainEqualsLedger();
+    }
+
+    @Test
+    void shouldHoldAPayoutThatIsAlwaysRefusedAndPayTheOthers() throws Exception {
+        harness.start();
+        final String refused = harness.outsider();
+        harness.node().faults().refusedRecipient(refused);
+        final long id = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, refused);
+        final PayoutViews views = new PayoutViews(harness.dataSource(), FIRST);
+        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 1);
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, harness.outsider());
+        runUntilEnded(1);
+        assertThat(views.withdrawal(id)).containsEntry("reason", "held because the network refuses the payment");
+
+        views.decide(id, HeldItem.State.REJECTED);
+        runUntilEnded(2);
+        harness.node().faults().clear();
+        for (final String body : harness.column("SELECT body FROM settlement_transfers WHERE state = 'failed'")) {
+            assertThat(harness.client().post(body).join().kind()).isEqualTo(PostOutcome.Kind.REFUSED);
+        }
+        assertThat(harness.ledger(FIRST)).isEqualTo(99 * DEC - FEE);
     }
 
     @ParameterizedTest

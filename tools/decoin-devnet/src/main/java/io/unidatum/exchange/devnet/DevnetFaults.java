@@ -32,6 +32,7 @@ public final class DevnetFaults {
     private volatile boolean restart;
     private volatile int peers;
     private volatile String unreadable;
+    private volatile String refused;
     private volatile UnaryOperator<String> blockText = UnaryOperator.identity();
 
     DevnetFaults(final int transfersPerSecond) {
@@ -53,6 +54,12 @@ public final class DevnetFaults {
     /** Makes history requests for one address fail, as they do for a very long history; null clears the fault. */
     public DevnetFaults unreadableHistory(final String address) {
         unreadable = address;
+        return this;
+    }
+
+    /** Refuses every transfer to one address; null clears the fault. */
+    public DevnetFaults refusedRecipient(final String address) {
+        refused = address;
         return this;
     }
 
@@ -112,6 +119,7 @@ public final class DevnetFaults {
                 .mining(true)
                 .peers(0)
                 .unreadableHistory(null)
+                .refusedRecipient(null)
                 .rewriteBlocks(UnaryOperator.identity());
     }
 
@@ -131,6 +139,11 @@ public final class DevnetFaults {
 
     boolean isUnreadable(final String address) {
         return address.equals(unreadable);
+    }
+
+    boolean refuses(final String body) {
+        final String address = refused;
+        return address != null && body.contains(address);
     }
 
     int peers() {

@@ -98,6 +98,10 @@ record NodeRoutes(Vertx vertx, NodeState state, DevnetFaults faults, NodePace pa
 
     private void post(final RoutingContext ctx) {
         final Buffer body = ctx.body().buffer();
+        if (body != null && faults.refuses(body.toString())) {
+            respond(ctx, BAD_REQUEST, NodeJson.detail(""));
+            return;
+        }
         try {
             final Transaction transaction = state.post(body == null ? new byte[0] : body.getBytes());
             if (faults.post() == Fault.LOSE_ANSWER) {
