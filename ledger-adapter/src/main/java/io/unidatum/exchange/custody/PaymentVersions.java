@@ -19,7 +19,7 @@ import java.util.Optional;
  * continues where the last one ended. Not thread safe.
  */
 final class PaymentVersions {
-    /** A payment counts as refused after this many refusals in a row, which span at least a round. */
+    /** A payment counts as refused after this many refusals in a row. It is broadcast once a round. */
     private static final int MAX_REFUSALS = 3;
 
     private static final Broadcast UNSENT = new Broadcast(Outcome.UNKNOWN, "it has not been broadcast");
