@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.anvil.PassingErrors;
 import io.unidatum.exchange.anvil.Quirk;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -37,13 +37,13 @@ import java.util.stream.IntStream;
 /**
  * Deposits and withdraws ether and tokens while faults are injected, and checks that each transfer is credited or paid
  * exactly once. Deposits also come from random contracts and non-standard tokens, and the nodes imitate the quirks of
- * other Ethereum clients.
+ * other Ethereum clients. This is the random part of {@code chains}.
  */
 final class ChainsDrill implements AutoCloseable {
-    static final int PAYMENTS = 1_000;
+    private static final int TAKEOVER = 10;
 
     /** The number of the power cut fault; all other faults have lower numbers. */
-    private static final int POWER_CUT = 10;
+    private static final int POWER_CUT = 11;
 
     private static final int CONFIRMATIONS = 8;
     private static final int MAX_REORG_DEPTH = 5;
@@ -62,6 +62,7 @@ final class ChainsDrill implements AutoCloseable {
     private final List<FaultyNode> nodes;
     private final Database database;
     private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
+    private final CustodyFaults processes;
     private final Random random;
     private final Console console;
 
@@ -72,6 +73,7 @@ final class ChainsDrill implements AutoCloseable {
         this.node = node;
         nodes = List.of(new FaultyNode(node), new FaultyNode(node));
         database = new Database(exchange);
+        processes = new CustodyFaults(exchange, console);
         random = new Random(targets.seed());
         this.console = console;
     }
@@ -82,32 +84,27 @@ final class ChainsDrill implements AutoCloseable {
         nodes.forEach(FaultyNode::close);
     }
 
-    /** Runs the drill. If {@code cutsPower} is true, power cuts are the only fault. */
-    static int run(final String name, final boolean cutsPower) throws Exception {
-        if (EthereumDevnet.program(null).isEmpty()) {
-            new Console(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
-            return DrillRun.SKIPPED;
-        }
-        final int payments = Math.toIntExact(DrillSettings.number("PAYMENTS", PAYMENTS, 1));
-        final DrillRun run = new DrillRun(name, Map.of("RECONCILE_INTERVAL_S", "5"));
-        if (cutsPower) {
-            run.equipment().need(Equipment.Part.POWER);
-        }
-        return run.play((targets, folder, console) -> {
+    /** Injects every fault but power cuts, while this percentage of all requests to the nodes fails. */
+    static DrillRun.Play withRandomFaults(final int payments, final int errorPercent) {
+        return play(payments, IntStream.range(0, POWER_CUT).boxed().toList(), errorPercent);
+    }
+
+    static DrillRun.Play withPowerCuts(final int payments) {
+        return play(payments, List.of(POWER_CUT), 0);
+    }
+
+    private static DrillRun.Play play(final int payments, final List<Integer> faultKinds, final int errorPercent) {
+        return (targets, folder, console) -> {
             // Use a separate node: the exchange's own node stalls for seconds whenever it saves such a busy chain.
             try (EthereumDevnet node =
                             EthereumDevnet.launch(EthereumDevnet.program(null).orElseThrow());
                     ChainsDrill drill = new ChainsDrill(targets, node, console)) {
-                return drill.run(
-                        payments,
-                        cutsPower
-                                ? List.of(POWER_CUT)
-                                : IntStream.range(0, POWER_CUT).boxed().toList());
+                return drill.run(payments, faultKinds, errorPercent);
             }
-        });
+        };
     }
 
-    private boolean run(final int payments, final List<Integer> faultKinds) throws Exception {
+    private boolean run(final int payments, final List<Integer> faultKinds, final int errorPercent) throws Exception {
         final AwkwardDeposits awkward = prepare();
         final long sequence = database.sequence();
         final ChainLoad load = new ChainLoad(exchange, node, payments);
@@ -115,6 +112,8 @@ final class ChainsDrill implements AutoCloseable {
         final List<Integer> kinds = new ArrayList<>(faultKinds);
         final List<Quirk> quirks = new ArrayList<>(List.of(Quirk.values()));
         Collections.shuffle(quirks, random);
+        final PassingErrors errors = PassingErrors.ofEthereum(errorPercent, targets.seed());
+        nodes.forEach(each -> each.failAtRandom(errors));
         int faults = 0;
         try {
             final Future<?> done = thread.submit(() -> send(load, awkward));
@@ -132,6 +131,7 @@ final class ChainsDrill implements AutoCloseable {
             thread.shutdownNow();
         }
         nodes.forEach(FaultyNode::imitate);
+        nodes.forEach(each -> each.failAtRandom(PassingErrors.NONE));
         console.line(sendAgain(load) + " deposits were dropped by the chain and sent again");
         final Verdict verdict = new Verdict();
         final long paused = database.number(
@@ -139,13 +139,11 @@ final class ChainsDrill implements AutoCloseable {
         verdict.check("a token is not credited while it is paused", paused == 0, paused + " deposits were credited");
         unpause(awkward);
         new ChainJudge(exchange, node, SETTLED).judge(load, awkward, sequence, verdict);
-        final List<Long> delaysMs = creditDelays();
-        verdict.check(
-                "a deposit is credited within 1 s of the block that makes it certain",
-                delaysMs.stream()
-                        .filter(ms -> ms > CREDITED_WITHIN_MS)
-                        .map(ms -> ms + " ms")
-                        .toList());
+        // An exchange that has failed may never come to rest, and the wait for that would hide the verdict.
+        if (verdict.isClean()) {
+            judgeCreditDelays(verdict);
+        }
+        console.figure("passing_errors", errors.count(), "requests");
         console.figure("faults", faults, "faults");
         console.figure(
                 "raised",
@@ -154,9 +152,19 @@ final class ChainsDrill implements AutoCloseable {
         console.figure("held", database.number("SELECT count(*) FROM held_items_open"), "items");
         console.figure("lost", verdict.lost(), "payments");
         console.figure("doubled", verdict.doubled(), "payments");
+        return console.verdict(verdict, "Everybody was credited and paid once.");
+    }
+
+    private void judgeCreditDelays(final Verdict verdict) throws Exception {
+        final List<Long> delaysMs = creditDelays();
+        verdict.check(
+                "a deposit is credited within 1 s of the block that makes it certain",
+                delaysMs.stream()
+                        .filter(ms -> ms > CREDITED_WITHIN_MS)
+                        .map(ms -> ms + " ms")
+                        .toList());
         console.figure("credited_after_median", delaysMs.get(QUIET_DEPOSITS / 2), "ms");
         console.figure("credited_after_worst", delaysMs.get(QUIET_DEPOSITS - 1), "ms");
-        return console.verdict(verdict, "Everybody was credited and paid once.");
     }
 
     /** Sends both loads from one thread, because they share a sender's nonces. */
@@ -208,8 +216,7 @@ final class ChainsDrill implements AutoCloseable {
         node.mine(CONFIRMATIONS);
         node.call("evm_setAutomine", false);
         miner.scheduleAtFixedRate(this::mine, 1, 1, TimeUnit.SECONDS);
-        kill("vault");
-        kill("ledger");
+        processes.killAll();
         return awkward;
     }
 
@@ -226,9 +233,9 @@ final class ChainsDrill implements AutoCloseable {
 
     private void fail(final int kind) throws IOException, InterruptedException {
         switch (kind) {
-            case 0 -> kill("ledger");
-            case 1 -> kill("vault");
-            case 2 -> kill(exchange.cluster().leader(HEALED));
+            case 0 -> processes.killActiveAdapter();
+            case 1 -> processes.killVault();
+            case 2 -> processes.kill("leader", List.of(exchange.cluster().leader(HEALED)));
             case 3, 4 -> {
                 final int blocks = 2 + random.nextInt(MAX_REORG_DEPTH - 1);
                 console.line("the chain replaces its newest " + blocks + " blocks, and drops pending transactions");
@@ -245,6 +252,7 @@ final class ChainsDrill implements AutoCloseable {
                         "anvil_setNextBlockBaseFeePerGas",
                         "0x" + price.multiply(BigInteger.TEN).toString(16));
             }
+            case TAKEOVER -> processes.takeOver();
             case POWER_CUT -> {
                 final Fault cut = MachineFaults.powerCut(targets);
                 cut.begin();
@@ -262,13 +270,6 @@ final class ChainsDrill implements AutoCloseable {
                 nodes.get(which).fault(null);
             }
         }
-    }
-
-    private void kill(final String process) {
-        console.line("kill -9 of " + process);
-        final long pid = exchange.processes().pid(process);
-        exchange.processes().kill(process);
-        exchange.processes().awaitRestart(process, pid, HEALED);
     }
 
     /** Resends the deposits that the chain dropped, as customers would, and returns their number. */

@@ -118,18 +118,25 @@ public final class FaultDrills implements TaskCatalogue {
                 "kills ledger adapter, PostgreSQL and DeCoin node under load; then ledger and chain must agree",
                 LedgerDrill::run,
                 DrillSettings.lines("MINUTES     how long to inject faults; default: " + LedgerDrill.MINUTES)));
-        final List<String> payments = List.of(
-                "PAYMENTS  number of deposits, and of withdrawals; default: " + ChainsDrill.PAYMENTS, SEED, FOLDER);
+        final String payments =
+                "PAYMENTS  number of random deposits, and of withdrawals; default: " + ChainsParts.PAYMENTS;
         drills.add(drill(
                 "chains",
-                "ether and tokens come and go while ledger, vault, nodes and the chain itself fail",
-                name -> ChainsDrill.run(name, false),
-                payments));
+                "honest customers deposit and withdraw while ledger, vault, nodes and the chains themselves fail",
+                ChainsParts::run,
+                List.of(
+                        "PART      mishaps or random; default: both",
+                        "MISHAPS   only these mishaps, separated by commas; default: all",
+                        payments,
+                        "ERROR_PERCENT  share of requests to nodes that fail; default: " + ChainsParts.ERROR_PERCENT,
+                        "FROM      another build to test: a commit, or a distribution's folder",
+                        SEED,
+                        FOLDER)));
         drills.add(drill(
                 "chains-power-cut",
                 "ether and tokens come and go while nodes, PostgreSQL and the vault lose their power",
-                name -> ChainsDrill.run(name, true),
-                payments));
+                ChainsParts::runPowerCuts,
+                List.of(payments, SEED, FOLDER)));
         final List<Task> all = List.copyOf(drills);
         drills.add(drill(
                 "all",

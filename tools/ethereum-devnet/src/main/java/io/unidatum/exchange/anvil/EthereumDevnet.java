@@ -71,6 +71,10 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Returns the command line that starts the node. Callers may add further anvil options. */
     public static List<String> command(final Path program, final String host, final int port) {
+        return command(program, host, port, CHAIN_ID);
+    }
+
+    private static List<String> command(final Path program, final String host, final int port, final long chainId) {
         return List.of(
                 program.toString(),
                 "--host",
@@ -78,7 +82,7 @@ public final class EthereumDevnet implements AutoCloseable {
                 "--port",
                 Integer.toString(port),
                 "--chain-id",
-                Long.toString(CHAIN_ID),
+                Long.toString(chainId),
                 "--slots-in-an-epoch",
                 "2");
     }
@@ -90,7 +94,13 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Starts a node on a free port and installs the test token. */
     public static EthereumDevnet launch(final Path program, final String... options) throws IOException {
-        final List<String> command = new ArrayList<>(command(program, "127.0.0.1", 0));
+        return launch(program, CHAIN_ID, options);
+    }
+
+    /** Starts a node of another chain, since an exchange takes two networks with one id for the same. */
+    public static EthereumDevnet launch(final Path program, final long chainId, final String... options)
+            throws IOException {
+        final List<String> command = new ArrayList<>(command(program, "127.0.0.1", 0, chainId));
         command.addAll(List.of(options));
         final Process process =
                 new ProcessBuilder(command).redirectErrorStream(true).start();

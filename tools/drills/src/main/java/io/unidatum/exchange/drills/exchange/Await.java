@@ -3,12 +3,11 @@ package io.unidatum.exchange.drills.exchange;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Waits for conditions by polling. */
 public final class Await {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private Await() {}
 
@@ -18,6 +17,12 @@ public final class Await {
      * @throws IllegalStateException on timeout or interrupt.
      */
     public static void until(final String what, final Duration atMost, final Callable<Boolean> condition) {
+        until(what, atMost, POLL, condition);
+    }
+
+    /** Waits for a condition that is costly to check, with a pause of its own between checks. */
+    public static void until(
+            final String what, final Duration atMost, final Duration pause, final Callable<Boolean> condition) {
         final long startNs = System.nanoTime();
         while (!holds(what, condition)) {
             if (System.nanoTime() - startNs > atMost.toNanos()) {
@@ -26,7 +31,7 @@ public final class Await {
             if (Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("interrupted while waiting: " + what);
             }
-            LockSupport.parkNanos(POLL_NS);
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

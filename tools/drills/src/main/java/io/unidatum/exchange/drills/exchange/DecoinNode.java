@@ -15,6 +15,7 @@ import java.util.UUID;
 public final class DecoinNode {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration MINED = Duration.ofSeconds(60);
 
     private final RunningExchange exchange;
     private final String url;
@@ -58,13 +59,18 @@ public final class DecoinNode {
 
     /** Sends base units from a new wallet. Without development funding, the exchange counts only signed transfers. */
     public void paySigned(final String address, final long amount) {
+        paySigned(address, amount, System.currentTimeMillis() / 1_000);
+    }
+
+    /** Sends base units from a new wallet, with any timestamp. The node expects seconds, but does not check that. */
+    public void paySigned(final String address, final long amount, final long timestamp) {
         final OutsideWallet wallet = new OutsideWallet();
         pay(wallet.address(), amount);
         Await.until(
                 "the payer has DEC",
-                TIMEOUT,
+                MINED,
                 () -> get("/balance/" + wallet.address()).path("balance").asDouble() > 0);
-        final JsonNode response = post("/transaction", wallet.transfer(address, amount));
+        final JsonNode response = post("/transaction", wallet.transfer(address, amount, timestamp));
         if (!response.path("data").has("transaction_id")) {
             throw new IllegalStateException("the DeCoin node refused a signed transfer: " + response);
         }

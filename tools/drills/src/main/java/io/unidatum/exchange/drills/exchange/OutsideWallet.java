@@ -39,8 +39,8 @@ final class OutsideWallet {
     }
 
     /** The body for {@code POST /transaction}; the amount is in base units. */
-    String transfer(final String recipient, final long amount) {
-        final String text = SIGNED.formatted(amount, recipient, address(), System.currentTimeMillis() / 1_000);
+    String transfer(final String recipient, final long amount, final long timestamp) {
+        final String text = SIGNED.formatted(amount, recipient, address(), timestamp);
         final byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         final DSADigestSigner signer =
                 new DSADigestSigner(new ECDSASigner(), new SHA256Digest(), PlainDSAEncoding.INSTANCE);

@@ -1,26 +1,18 @@
 package io.unidatum.exchange.drills.load;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 /**
  * Simulates customers who deposit and withdraw ether and tokens alternately, with a distinct amount each time. Requests
@@ -33,7 +25,6 @@ public final class ChainLoad implements Callable<Void> {
     private static final long SMALLEST = 100_000_000;
     private static final long STEP = 100;
     private static final long PAUSE_MS = 200;
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final EthereumDevnet node;
     private final List<Transfer> transfers = new ArrayList<>();
@@ -136,33 +127,10 @@ public final class ChainLoad implements Callable<Void> {
 
     /** Requests an account's deposit address. */
     public static String address(final RunningExchange exchange, final long account) {
-        return retryUntilAccepted(() -> exchange.trader(account).get("/api/v1/account/deposit-address?asset=ETH"))
-                .text("address");
+        return FundsRequests.address(exchange, account, "ETH");
     }
 
     private void withdraw(final Transfer transfer) {
-        final ObjectNode body = JsonNodeFactory.instance
-                .objectNode()
-                .put("asset", transfer.asset())
-                .put("amount", BigDecimal.valueOf(transfer.amount(), 8).toPlainString())
-                .put("address", transfer.outside());
-        retryUntilAccepted(() ->
-                exchange.trader(transfer.account()).post("/api/v1/account/withdrawals", body, transfer.outside()));
-    }
-
-    private static Trader.Response retryUntilAccepted(final Supplier<Trader.Response> query) {
-        final AtomicReference<Trader.Response> response = new AtomicReference<>();
-        final List<String> problems = Await.problems("a request is answered", TIMEOUT, () -> {
-            try {
-                response.set(query.get());
-            } catch (final UncheckedIOException ex) {
-                return false;
-            }
-            return response.get().status() / 100 == 2;
-        });
-        if (!problems.isEmpty()) {
-            throw new IllegalStateException(problems + ": " + response.get());
-        }
-        return response.get();
+        FundsRequests.withdraw(exchange, transfer.account(), transfer.asset(), transfer.amount(), transfer.outside());
     }
 }

@@ -1,0 +1,89 @@
+package io.unidatum.exchange.drills.mishap;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.anvil.PassingErrors;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** A {@link BitcoinModel}, which the exchange reaches through a proxy. */
+final class CoinChain implements Chain {
+    /** Reconciliation compares coins only once the newest block has been read, so blocks must not come too fast. */
+    private static final int TICKS_PER_BLOCK = 4;
+
+    private final Stage stage;
+    private final BitcoinModel node = new BitcoinModel();
+    private final FaultyNode proxy = new FaultyNode(node);
+    private volatile boolean isMining = true;
+    private long ticks;
+
+    CoinChain(final Stage stage) throws IOException {
+        this.stage = stage;
+        node.mine();
+    }
+
+    BitcoinModel node() {
+        return node;
+    }
+
+    /** Stops or resumes the making of blocks. */
+    void mining(final boolean isOn) {
+        isMining = isOn;
+    }
+
+    @Override
+    public String network() {
+        return stage.name();
+    }
+
+    @Override
+    public List<Asset> assets() {
+        return List.of(stage.coin());
+    }
+
+    @Override
+    public void install(final ArrayNode networks) {
+        final ObjectNode network =
+                stage.addNetwork(networks, proxy, stage.keys().bitcoin());
+        stage.addAsset(network.put("type", "bitcoin").put("chain", "regtest"), stage.coin());
+    }
+
+    @Override
+    public void open() {
+        stage.awaitWallets();
+    }
+
+    @Override
+    public void tick() {
+        if (isMining && ++ticks % TICKS_PER_BLOCK == 0) {
+            node.mine();
+        }
+    }
+
+    @Override
+    public void failAtRandom(final int percent, final long seed) {
+        proxy.failAtRandom(PassingErrors.ofBitcoin(percent, seed));
+    }
+
+    @Override
+    public void pay(final String address, final Asset asset, final long amount) {
+        node.pay(address, List.of(amount));
+    }
+
+    @Override
+    public long balance(final String address, final Asset asset) {
+        return node.balance(address);
+    }
+
+    @Override
+    public String outsideAddress(final int number) {
+        return SegwitAddress.of(HexFormat.of().parseHex("5eed%04x%032x".formatted(stage.number(), number)));
+    }
+
+    @Override
+    public void close() {
+        proxy.close();
+    }
+}
