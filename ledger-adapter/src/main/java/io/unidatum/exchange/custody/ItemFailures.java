@@ -26,11 +26,6 @@ final class ItemFailures {
         this.session = session;
     }
 
-    /** Whether there was no response, so that the next item would probably wait just as long. */
-    static boolean isOutage(final NodeException failure) {
-        return failure.isOutage();
-    }
-
     /**
      * Runs an item's step unless it has failed recently.
      *

@@ -51,7 +51,9 @@ public final class VaultClient {
             if (response.statusCode() != OK) {
                 final String message = "the vault does not sign: "
                         + MAPPER.readTree(response.body()).path("message").asText();
-                throw REFUSALS.contains(response.statusCode()) ? NodeException.definite(message) : new NodeException(message);
+                throw REFUSALS.contains(response.statusCode())
+                        ? NodeException.definite(message)
+                        : new NodeException(message);
             }
             return MAPPER.readerForListOf(type).readValue(response.body());
         } catch (final NodeException ex) {

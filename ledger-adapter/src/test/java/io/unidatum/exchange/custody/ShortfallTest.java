@@ -222,10 +222,10 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     private FaultyNode failingTransfersFrom(final Supplier<String> sender, final String message) throws IOException {
-        return new FaultyNode((method, parameters) -> "eth_call".equals(method)
-                        && sender.get().equals(((Map<?, ?>) parameters[0]).get("from"))
-                ? Responder.error(Responder.SERVER_ERROR, message)
-                : anvil.response(method, parameters));
+        return new FaultyNode((method, parameters) ->
+                "eth_call".equals(method) && sender.get().equals(((Map<?, ?>) parameters[0]).get("from"))
+                        ? Responder.error(Responder.SERVER_ERROR, message)
+                        : anvil.response(method, parameters));
     }
 
     private void resume() throws SQLException {

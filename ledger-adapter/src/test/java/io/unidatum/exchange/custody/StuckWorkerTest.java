@@ -38,7 +38,7 @@ class StuckWorkerTest {
 
             assertThatThrownBy(() -> vault.call("payments", Map.of(), String.class))
                     .hasMessageContaining("timed out")
-                    .isInstanceOfSatisfying(NodeException.class, failure -> assertThat(failure.isRefusal())
+                    .isInstanceOfSatisfying(NodeException.class, failure -> assertThat(failure.isDefinite())
                             .isFalse());
         }
     }

@@ -33,8 +33,7 @@ final class SolvencyGuard {
 
     /** Whether the next run should start early, to confirm or dismiss a shortfall. */
     boolean wantsEarlyRun() {
-        return suspicions.values().stream()
-                .anyMatch(each -> !each.isConfirmed && each.runs <= MAX_EARLY_RUNS);
+        return suspicions.values().stream().anyMatch(each -> !each.isConfirmed && each.runs <= MAX_EARLY_RUNS);
     }
 
     /**

@@ -35,11 +35,6 @@ public final class NodeException extends IOException {
         this(message, Kind.UNAVAILABLE);
     }
 
-    /** Creates a definite answer, or else a passing failure of the whole node. */
-    public NodeException(final String message, final boolean refusal) {
-        this(message, refusal ? Kind.ERROR : Kind.UNAVAILABLE, null, refusal ? ReplyClass.DEFINITE : ReplyClass.PASSING);
-    }
-
     /** Creates a passing failure of the whole node. */
     public NodeException(final String message, final Throwable cause) {
         this(message);
@@ -103,10 +98,5 @@ public final class NodeException extends IOException {
     /** Whether the response exceeds our size limit or the node's. */
     public boolean isTooLarge() {
         return kind == Kind.TOO_LARGE || error != null && error.isSizeLimit();
-    }
-
-    /** Whether the request was definitely rejected, as opposed to failing transiently. */
-    public boolean isRefusal() {
-        return isDefinite();
     }
 }

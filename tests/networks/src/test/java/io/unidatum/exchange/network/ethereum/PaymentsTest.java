@@ -128,7 +128,7 @@ abstract class PaymentsTest {
         block(send(token, 0, "000af2a1" + word(BOB) + "%064x".formatted(1)));
         assertThatThrownBy(() -> payments.price(wallet, BOB, settings.asset("USD"), BigInteger.ZERO))
                 .isInstanceOfSatisfying(
-                        NodeException.class, ex -> assertThat(ex.isRefusal()).isTrue())
+                        NodeException.class, ex -> assertThat(ex.isDefinite()).isTrue())
                 .hasMessageContaining("blocked");
     }
 
