@@ -123,11 +123,26 @@ class NodeErrorsTest {
         "txpool is full, UNKNOWN",
         "header not found, UNKNOWN",
         "Transaction rejected by chain policy, REFUSED",
+        "internal error, REFUSED",
         "execution reverted: underpriced, REFUSED"
     })
     void shouldTellWhyATransactionWasNotTaken(final String message, final Outcome expected) {
         script = (method, parameters) -> "eth_sendRawTransaction".equals(method) ? error(-32_000, message, "") : "null";
         assertThat(broadcast(1)).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldRecogniseARefusalWhoseWordingVaries() {
+        script = (method, parameters) ->
+                "eth_sendRawTransaction".equals(method) ? error(-32_000, "denied, case " + node.calls(), "") : "null";
+        assertThat(broadcast(1)).isEqualTo(Outcome.REFUSED);
+    }
+
+    @Test
+    void shouldNotTakeATransactionThatIsNotIndexedYetForUnknown() {
+        script = (method, parameters) -> error(-32_000, "transaction indexing is in progress", "");
+        assertThatThrownBy(() -> TransactionParties.lookUp(node.url(), List.of("0x1")))
+                .hasMessageContaining("indexing");
     }
 
     @Test
