@@ -165,7 +165,9 @@ public final class JsonRpc {
             }
             final Reply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
             if (!found.succeeded() || found.result().isEmpty()) {
-                throw ex;
+                // A slow rejection was not repeated. If the node answers the lookup, it objects to this transaction.
+                final boolean isWorking = found.succeeded() || found.failure().isDefinite();
+                throw isWorking && ex.isUnrecognised(method) ? ex.asPermanent() : ex;
             }
         }
     }

@@ -99,4 +99,12 @@ public final class NodeException extends IOException {
     public boolean isTooLarge() {
         return kind == Kind.TOO_LARGE || error != null && error.isSizeLimit();
     }
+
+    boolean isUnrecognised(final String method) {
+        return error != null && error.classify(method).isEmpty();
+    }
+
+    NodeException asPermanent() {
+        return new NodeException(getMessage(), kind, error, ReplyClass.PERMANENT);
+    }
 }

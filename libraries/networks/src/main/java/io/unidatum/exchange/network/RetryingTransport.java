@@ -4,12 +4,11 @@ import io.unidatum.exchange.network.NodeException.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Repeats the calls of a request that met a passing failure, within the bounds of {@link Retries}. An unrecognised
- * error counts as passing at first, and as permanent if the node still repeats it at the end. Thread safe.
+ * error counts as passing at first, and as permanent if the last two attempts both meet one. Thread safe.
  */
 record RetryingTransport(RpcTransport transport) {
     /** See {@link RpcTransport#exchange}. */
@@ -57,11 +56,10 @@ record RetryingTransport(RpcTransport transport) {
 
     /** Returns the reply that stands unless a later attempt succeeds. {@code earlier} is null after the first. */
     private static <T> Reply<T> unanswered(final RpcCall call, final Reply<T> earlier, final Reply<T> latest) {
-        final Optional<RpcError> error = latest.failure().rpcError();
-        final boolean isRepeated =
-                earlier != null && earlier.failure().rpcError().equals(error);
-        return isRepeated && error.orElseThrow().classify(call.method()).isEmpty()
-                ? Reply.failed(new NodeException(latest.failure().getMessage(), error.get(), ReplyClass.PERMANENT))
+        return earlier != null
+                        && earlier.failure().isUnrecognised(call.method())
+                        && latest.failure().isUnrecognised(call.method())
+                ? Reply.failed(latest.failure().asPermanent())
                 : latest;
     }
 }

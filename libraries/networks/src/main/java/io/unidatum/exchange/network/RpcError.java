@@ -49,6 +49,7 @@ public record RpcError(int code, String message, String data) implements Seriali
             "below (configured )?minimum",
             "ReplacementNotAllowed",
             "fee not met",
+            "mempool full",
             "insufficient (absolute )?(fee|priority)",
             "under the required amount");
     private static final Pattern CONFLICTING = anyOf(
@@ -63,6 +64,7 @@ public record RpcError(int code, String message, String data) implements Seriali
 
     private static final Pattern NOT_SERVED =
             anyOf("pruned", "historical state", "fee estimation disabled", "not enough blocks have been observed");
+    private static final Pattern INTERNAL_ERROR = anyOf("internal (server )?error");
     private static final Pattern NOT_READY = anyOf(
             "(header|block).* not found",
             "unknown block",
@@ -74,7 +76,6 @@ public record RpcError(int code, String message, String data) implements Seriali
             "busy",
             "overloaded",
             "unavailable",
-            "internal (server )?error",
             "connection",
             "upstream",
             "syncing",
@@ -96,7 +97,10 @@ public record RpcError(int code, String message, String data) implements Seriali
         if (code == NO_SUCH_METHOD || isSizeLimit() || says(NOT_SERVED)) {
             return Optional.of(ReplyClass.PERMANENT);
         }
-        return code == WARMING_UP || says(NOT_READY) ? Optional.of(ReplyClass.PASSING) : Optional.empty();
+        // A filter may hide behind an internal error, and a transaction that it rejects must not be resent for ever.
+        final boolean isPassing =
+                code == WARMING_UP || says(NOT_READY) || says(INTERNAL_ERROR) && !BROADCASTS.contains(method);
+        return isPassing ? Optional.of(ReplyClass.PASSING) : Optional.empty();
     }
 
     /** Returns what the error says about a transaction that was broadcast; empty if it is not recognised. */
