@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Coin;
+import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigInteger;
 import java.sql.Connection;
@@ -65,9 +66,7 @@ final class CoinRecords {
                         block.height());
             }
         }
-        for (final Map.Entry<String, String> each : block.coldTransactions().entrySet()) {
-            Sql.change(connection, COLD_TRANSACTION, session.name(), each.getKey(), each.getValue());
-        }
+        recordColdTransactions(connection, session, block);
         final String asset = session.settings().coin().asset();
         final Map<String, List<Change>> inputs = new HashMap<>();
         final Map<String, Long> spenders = new HashMap<>();
@@ -107,5 +106,20 @@ final class CoinRecords {
                 "UPDATE network_coins SET spent_height = NULL WHERE network = ? AND spent_height >= ?",
                 network,
                 height);
+    }
+
+    /** Skips transactions that pay only dust, so that strangers cannot fill the table cheaply. */
+    private static void recordColdTransactions(
+            final Connection connection, final NetworkSession session, final Block block) throws SQLException {
+        final NetworkAsset asset = session.settings().coin();
+        final long minimum = asset.units(asset.minimum()).longValue();
+        final List<String> ids = block.coins().stream()
+                .filter(coin -> coin.units() >= minimum && coin.address().equals(session.own().cold()))
+                .map(Coin::transaction)
+                .distinct()
+                .toList();
+        for (final String id : ids) {
+            Sql.change(connection, COLD_TRANSACTION, session.name(), id, block.coldTransactions().get(id));
+        }
     }
 }

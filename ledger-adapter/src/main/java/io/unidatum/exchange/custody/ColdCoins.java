@@ -104,7 +104,7 @@ final class ColdCoins {
         return transactions;
     }
 
-    /** Reads a transaction that an earlier release did not store, from any node that still has its block. */
+    /** Reads a transaction that is not stored, from any node that still has its block. */
     private Optional<byte[]> read(final String id, final long height) {
         String problem = "it is not in that block";
         for (final Network node : NetworkFile.open(settings)) {

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /** A public key with the fingerprint and path by which a hardware wallet finds its private key. Immutable. */
 public final class KeyOrigin {
     private static final int HARDENED = 0x8000_0000;
-    private static final Pattern EXPRESSION = Pattern.compile(
-            "\\[([0-9a-fA-F]{8})((?:/\\d{1,9}[hH']?){0,16})](?:(0[23][0-9a-fA-F]{64})|(xpub\\w+)((?:/\\d{1,9}){0,16}))");
+    private static final Pattern EXPRESSION = Pattern.compile("\\[([0-9a-fA-F]{8})((?:/\\d{1,9}[hH']?){0,16})]"
+            + "(?:(0[23][0-9a-fA-F]{64})|(xpub\\w+)((?:/\\d{1,9}){0,16}))");
 
     private final byte[] key;
     private final byte[] origin;
