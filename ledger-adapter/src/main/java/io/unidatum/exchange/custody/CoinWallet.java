@@ -1,21 +1,19 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.custody.DueWithdrawals.Due;
-import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Spent;
-import io.unidatum.exchange.network.PaymentRequest;
-import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
+import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
 import io.unidatum.exchange.network.bitcoin.FeeRates;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,14 +37,7 @@ final class CoinWallet implements Wallets {
      */
     private static final int MAX_PROBES = 8;
 
-    /** Selects the unspent coins of the hot wallet and of credited deposits. */
-    private static final String UNSPENT = """
-            SELECT coin_id, account_id, units, block_height, is_mined FROM network_coins c
-            WHERE network = ? AND spent_height IS NULL AND (account_id = 0 OR EXISTS (SELECT FROM network_deposits d
-              WHERE d.account_id = c.account_id AND d.network = c.network AND d.state = 'credited'
-                AND d.transaction_id = split_part(c.coin_id, ':', 1)))
-            ORDER BY units DESC, coin_id""";
-
+    private static final String UNCONFIRMED = "the node does not confirm a coin that was chosen";
     private static final String SPENT =
             "SELECT 1 FROM network_coins WHERE network = ? AND coin_id = ANY (?) AND spent_height <= ?";
 
@@ -55,11 +46,14 @@ final class CoinWallet implements Wallets {
     private final OpenPayments payments;
     private final DueWithdrawals due;
     private final BitcoinPayments node;
-
-    /** Recorded coins that the node does not confirm, by id. They are not spent until the node confirms them. */
-    private final Map<String, Spent> doubted = new HashMap<>();
-
+    private final BitcoinChain chain;
+    private final FreeCoins coins;
     private long nextMs;
+
+    /** The least that any waiting withdrawal lacks in this round, and lacked in the last one. */
+    private long lacking = Long.MAX_VALUE;
+
+    private long lacked = Long.MAX_VALUE;
 
     CoinWallet(final NetworkSession session, final OpenPayments payments, final DueWithdrawals due) {
         this.session = session;
@@ -67,6 +61,8 @@ final class CoinWallet implements Wallets {
         this.payments = payments;
         this.due = due;
         node = new BitcoinPayments(session.settings());
+        chain = BitcoinChain.of(session.settings().chain());
+        coins = new FreeCoins(session, payments, node);
     }
 
     @Override
@@ -90,15 +86,35 @@ final class CoinWallet implements Wallets {
         if (!withdrawals.isEmpty() && nowMs >= nextMs) {
             nextMs = nowMs + session.context().batchMs;
             final long rate = feeRates().offer();
-            // Withdrawals that the vault refused before go last, so that they do not take coins that the others need.
-            final Map<Boolean, List<Due>> byRefusal = withdrawals.stream()
+            final Map<Boolean, List<Due>> byType = withdrawals.stream()
                     .sorted(Comparator.comparing(Due::units))
-                    .collect(Collectors.partitioningBy(Due::wasRefused));
+                    .collect(Collectors.partitioningBy(withdrawal -> isOfFutureType(withdrawal.address())));
+            // Withdrawals that the vault refused before go last, so that they do not take coins that the others need.
+            final Map<Boolean, List<Due>> byRefusal =
+                    byType.get(false).stream().collect(Collectors.partitioningBy(Due::wasRefused));
             payTogether(byRefusal.get(false), rate, head, nowMs);
             payTogether(byRefusal.get(true), rate, head, nowMs);
+            payToFutureTypes(byType.get(true), rate, head, nowMs);
         }
         // Any remaining withdrawals wait for the next batch.
         return 0;
+    }
+
+    /**
+     * Some nodes refuse a whole transaction for one address of a future type. Such withdrawals therefore share no
+     * payment with others, and only one such payment locks coins at a time.
+     */
+    private void payToFutureTypes(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
+            throws SQLException, NodeException {
+        if (payments.unmined().stream()
+                .flatMap(payment -> payment.outputs().stream())
+                .noneMatch(output -> isOfFutureType(output.address()))) {
+            payTogether(withdrawals, rate, head, nowMs);
+            return;
+        }
+        for (final Due withdrawal : withdrawals) {
+            due.waits(withdrawal, WaitReason.NETWORK, "another payment to a future type of address is open", nowMs);
+        }
     }
 
     private void payTogether(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
@@ -106,29 +122,18 @@ final class CoinWallet implements Wallets {
         if (withdrawals.isEmpty()) {
             return;
         }
-        final CoinSelection selection = new CoinSelection(free(head), rate);
-        final List<Due> payable = new ArrayList<>();
-        long units = 0;
-        for (final Due withdrawal : withdrawals) {
-            final List<Spent> coins = selection.cover(units + withdrawal.units().longValue(), payable.size() + 1);
-            if (coins.isEmpty()) {
-                due.waits(withdrawal, WaitReason.FUNDS, "the wallet has too few coins that are certain", nowMs);
-            } else if (selection.fee(coins.size(), payable.size() + 1) > feeLimit()) {
-                due.waits(withdrawal, WaitReason.FEES, "it would cost more than fee_limit", nowMs);
-            } else {
-                payable.add(withdrawal);
-                units += withdrawal.units().longValue();
+        final List<Due> payable = new ArrayList<>(withdrawals);
+        final String blocker = coins.spend(head, rate, (selection, request) -> {
+            final long units = retainPayable(payable, selection, nowMs);
+            if (payable.isEmpty()) {
+                return null;
             }
-        }
-        if (payable.isEmpty()) {
-            return;
-        }
-        final List<Spent> coins =
-                selection.withSmallCoins(selection.cover(units, payable.size()), payable.size(), feeLimit());
-        final PaymentRequest request = payments.request();
-        request.withdrawals = payable.stream().map(Due::id).toList();
-        request.change = selection.changeOutputs(coins, units);
-        final String blocker = sign("pay", request, coins, rate);
+            request.withdrawals = payable.stream().map(Due::id).toList();
+            request.coins =
+                    selection.withSmallCoins(selection.cover(units, payable.size()), payable.size(), feeLimit());
+            request.change = selection.changeOutputs(request.coins, units);
+            return coins.verify(request.coins) ? payments.sign("pay", request) : UNCONFIRMED;
+        });
         final Set<Long> signed = payments.all().stream()
                 .flatMap(payment -> payment.withdrawals().stream())
                 .map(Payment.Withdrawal::id)
@@ -139,6 +144,38 @@ final class CoinWallet implements Wallets {
                 due.waits(withdrawal, WaitReason.SIGNATURE, why, nowMs);
             }
         }
+    }
+
+    /** Removes the withdrawals that have to wait for coins or for lower fees, and returns the sum of the others. */
+    private long retainPayable(final List<Due> withdrawals, final CoinSelection selection, final long nowMs)
+            throws SQLException {
+        final List<Due> payable = new ArrayList<>();
+        long units = 0;
+        for (final Due withdrawal : withdrawals) {
+            final List<Spent> inputs =
+                    selection.cover(units + withdrawal.units().longValue(), payable.size() + 1);
+            if (inputs.isEmpty()) {
+                lacking = Math.min(lacking, units + withdrawal.units().longValue() - selection.maxPayable(feeLimit()));
+                due.waits(withdrawal, WaitReason.FUNDS, "the wallet has too few coins that are certain", nowMs);
+            } else if (selection.fee(inputs.size(), payable.size() + 1) > feeLimit()) {
+                due.waits(withdrawal, WaitReason.FEES, "it would cost more than fee_limit", nowMs);
+            } else {
+                payable.add(withdrawal);
+                units += withdrawal.units().longValue();
+            }
+        }
+        withdrawals.retainAll(payable);
+        return units;
+    }
+
+    /** Refused payments block another withdrawal only if the coins that they lock would cover it. */
+    @Override
+    public boolean isInTheWay(final Payment payment, final Payment.Output output) {
+        final long locked = payments.unmined().stream()
+                .filter(payments::isRefused)
+                .mapToLong(refused -> CoinSelection.sum(refused.coins()))
+                .sum();
+        return locked >= lacked;
     }
 
     @Override
@@ -153,38 +190,36 @@ final class CoinWallet implements Wallets {
     public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
         final long before = payment.price().maxFee().longValue();
         final FeeRates rates = feeRates();
-        final boolean mayBeTooCheap = before < rates.offer()
-                || rates.poolMinimum() == 0 && payment.ids().size() < MAX_PROBES;
-        if (cause == Cause.REJECTED && !mayBeTooCheap) {
+        if (cause == Cause.REJECTED && !mayBeTooCheap(payment, rates)) {
             return null;
         }
         final long rate = Math.max(rates.offer(), before + before / 4 + 1);
-        final PaymentRequest request = payments.request();
-        request.number = payment.number();
-        final String blocker = sign("raise", request, List.of(), rate);
+        final String blocker = payments.replace(payment, coins.request(rate));
         if (blocker == null) {
             return null;
         }
-        final List<Spent> more =
-                new CoinSelection(free(head), rate).cover(rate * payment.price().gas(), 0);
-        return more.isEmpty() ? blocker : sign("raise", request, more, rate);
+        return coins.spend(head, rate, (selection, request) -> {
+            request.coins = selection.cover(rate * payment.price().gas(), 0);
+            if (request.coins.isEmpty()) {
+                return blocker;
+            }
+            return coins.verify(request.coins) ? payments.replace(payment, request) : UNCONFIRMED;
+        });
     }
 
     @Override
     public Map<String, String> maintain(final Head head) throws SQLException, NodeException {
-        final List<Spent> unspent = unspent(head);
-        doubted.values().retainAll(unspent);
-        verify(List.copyOf(doubted.values()));
-        final List<Spent> free = withoutDoubted(unspent);
-        final BigInteger sum = BigInteger.valueOf(CoinSelection.sum(free));
+        lacked = lacking;
+        lacking = Long.MAX_VALUE;
+        final BigInteger sum = BigInteger.valueOf(coins.recount(head));
         final long excess = due.excess(asset, sum).longValue();
-        if (excess > 0) {
-            final long rate = feeRates().offer();
-            final CoinSelection selection = new CoinSelection(free, rate);
-            final PaymentRequest request = payments.request();
-            request.recipient = session.own().cold();
-            request.units = BigInteger.valueOf(Math.min(excess, selection.maxPayable(feeLimit())));
-            final String blocker = sign("move", request, selection.cover(request.units.longValue(), 1), rate);
+        if (excess > 0 && !payments.wasJustCancelled(session.own().cold(), asset.asset())) {
+            final String blocker = coins.spend(head, feeRates().offer(), (selection, request) -> {
+                request.recipient = session.own().cold();
+                request.units = BigInteger.valueOf(Math.min(excess, selection.maxPayable(feeLimit())));
+                request.coins = selection.cover(request.units.longValue(), 1);
+                return coins.verify(request.coins) ? payments.sign("move", request) : UNCONFIRMED;
+            });
             if (blocker != null) {
                 session.waits("store", asset.asset() + " is not stored: " + blocker);
             }
@@ -192,34 +227,15 @@ final class CoinWallet implements Wallets {
         return Map.of(asset.asset(), asset.text(sum));
     }
 
-    /**
-     * The vault binds coins to a payment permanently, so verify PostgreSQL's records against the node before signing.
-     */
-    private String sign(final String action, final PaymentRequest request, final List<Spent> coins, final long rate)
-            throws SQLException, NodeException {
-        if (!verify(coins)) {
-            return "the node does not confirm a coin that was chosen";
-        }
-        request.coins = coins;
-        request.price = new Price(0, BigInteger.valueOf(rate), BigInteger.ZERO);
-        return payments.sign(action, request);
-    }
-
-    /** Sets aside the coins that the node does not confirm, and returns whether it confirms all. */
-    private boolean verify(final List<Spent> coins) throws NodeException {
-        for (final Spent coin : coins) {
-            final String address = coin.account() == 0
-                    ? session.own().wallets().get(0)
-                    : session.own().deposit(coin.account());
-            if (node.worth(coin.id(), address) == coin.units()) {
-                doubted.remove(coin.id());
-                session.alerts().clear(coin.id());
-            } else {
-                doubted.put(coin.id(), coin);
-                session.waits(coin.id(), "the node does not have coin " + coin.id() + " as PostgreSQL does");
-            }
-        }
-        return withoutDoubted(coins).size() == coins.size();
+    /** Whether a higher fee may help. A node can refuse a low fee in words that are not recognised. */
+    private boolean mayBeTooCheap(final Payment payment, final FeeRates rates) {
+        final boolean isBelowMarket = payment.price().maxFee().longValue() < rates.offer();
+        return switch (payments.broadcast(payment)) {
+            case UNDERPRICED ->
+                isBelowMarket || rates.poolMinimum() == 0 && payment.ids().size() < MAX_PROBES;
+            case REFUSED -> isBelowMarket;
+            case TAKEN, CONFLICTING, UNFUNDED, UNKNOWN -> false;
+        };
     }
 
     private FeeRates feeRates() throws NodeException {
@@ -234,34 +250,11 @@ final class CoinWallet implements Wallets {
         return rates;
     }
 
+    private boolean isOfFutureType(final String address) {
+        return BitcoinAddress.isOfFutureType(address, chain);
+    }
+
     private long feeLimit() {
         return session.settings().feeLimitUnits().longValue();
-    }
-
-    private List<Spent> free(final Head head) throws SQLException {
-        return withoutDoubted(unspent(head));
-    }
-
-    private List<Spent> withoutDoubted(final List<Spent> coins) {
-        return coins.stream().filter(coin -> !doubted.containsKey(coin.id())).toList();
-    }
-
-    /** Returns the confirmed, mature coins that no open payment spends, largest first. */
-    private List<Spent> unspent(final Head head) throws SQLException {
-        final Set<String> taken = payments.all().stream()
-                .flatMap(payment -> payment.coins().stream())
-                .map(Spent::id)
-                .collect(Collectors.toSet());
-        final Confirmations confirmations = session.settings().confirmations(asset);
-        return session
-                .list(
-                        UNSPENT,
-                        row -> confirmations.areMet(head, row.getLong(4), row.getLong(3))
-                                        && (!row.getBoolean(5) || Confirmations.isMature(head, row.getLong(4)))
-                                ? new Spent(row.getString(1), row.getInt(2), row.getLong(3))
-                                : null)
-                .stream()
-                .filter(coin -> coin != null && !taken.contains(coin.id()))
-                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.network.ScriptedNode;
 import io.unidatum.exchange.network.SyntheticBitcoin;
 import io.unidatum.exchange.network.TestNetwork;
@@ -86,6 +87,38 @@ class BitcoinPayoutTest extends NetworkHarness {
         mineUntil("1 2 1 2");
         assertThat(text("SELECT count(*) FROM network_payouts WHERE withdrawal_id = " + second))
                 .isEqualTo("0");
+    }
+
+    @Test
+    void shouldRefundARefusedWithdrawalThatLocksTheOnlyCoinOnceItsReplacementIsFinal() throws Exception {
+        chain.refusePaymentsTo(FIRST);
+        fund(ONE);
+        final long refused = withdraw(BTC, ONE / 10, FIRST);
+        runUntil("SELECT count(*) FROM held_items_open", "1");
+        withdraw(BTC, ONE / 10, SECOND);
+        runUntil(chain::poolSize, 1);
+        assertThat(text(STATES)).isEqualTo("1 1");
+        mineUntil("3 1");
+        vault.end(refused);
+        mineUntil("3 2");
+        assertThat(chain.received(FIRST)).isZero();
+        assertThat(chain.received(SECOND)).isEqualTo(ONE / 10);
+        assertReconciled();
+    }
+
+    @Test
+    void shouldPayTheRestOfARefusedBatchOnceOperatorsRejectAWithdrawal() throws Exception {
+        chain.refusePaymentsTo(FIRST);
+        fund(ONE);
+        final long refused = withdraw(BTC, ONE / 10, FIRST);
+        withdraw(BTC, ONE / 5, SECOND);
+        runUntil("SELECT count(*) FROM held_items_open", "2");
+        assertThat(text("SELECT item FROM held_items_open ORDER BY held_id LIMIT 1"))
+                .isEqualTo("" + refused);
+        decideHeld("withdrawal", State.REJECTED, "ann", "ben");
+        mineUntil("3 2");
+        assertThat(chain.received(FIRST)).isZero();
+        assertThat(chain.received(SECOND)).isEqualTo(ONE / 5);
     }
 
     @Test

@@ -154,13 +154,16 @@ class SecondOpinionTest {
         final List<BitcoinTransfer.Output> outputs = List.of(
                 new BitcoinTransfer.Output(TestNetwork.bitcoinAddress(1), 80_000),
                 new BitcoinTransfer.Output(cold, 18_000));
-        final String signed = BitcoinTransfer.sign(inputs, outputs, BitcoinChain.REGTEST).raw();
+        final String signed =
+                BitcoinTransfer.sign(inputs, outputs, BitcoinChain.REGTEST).raw();
 
         final HexFormat hex = HexFormat.of();
-        final String fingerprint = hex.formatHex(Secp256k1.hash160(master.publicKey().compressed()), 0, 4);
+        final String fingerprint =
+                hex.formatHex(Secp256k1.hash160(master.publicKey().compressed()), 0, 4);
         for (final String origin : List.of(
                 "[" + fingerprint + "/84h/0h/2h]" + account.publicKey() + "/0/7",
-                "[" + fingerprint + "/84'/0'/2'/0/7]" + hex.formatHex(key.publicKey().compressed()))) {
+                "[" + fingerprint + "/84'/0'/2'/0/7]"
+                        + hex.formatHex(key.publicKey().compressed()))) {
             final String psbt = Psbt.of(inputs, outputs, cold, KeyOrigin.parse(origin), previous, BitcoinChain.REGTEST);
             assertThat(ask(Map.of("psbt", psbt, "seed", hex.formatHex(seed)))).isEqualTo("fee 2000 change 1 " + signed);
         }

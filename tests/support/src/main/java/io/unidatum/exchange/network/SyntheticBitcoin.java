@@ -171,15 +171,19 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
     }
 
     private long fee(final Transaction transaction) {
-        return transaction.inputs().stream().map(unspent::get).mapToLong(Output::units).sum()
+        return transaction.inputs().stream()
+                        .map(unspent::get)
+                        .mapToLong(Output::units)
+                        .sum()
                 - transaction.outputs().stream().mapToLong(Output::units).sum();
     }
 
     /** Parses a SegWit transaction of version 2 without a lock time. */
     private static Transaction parse(final String raw) {
         final int body = 6;
-        final ByteBuffer buffer =
-                ByteBuffer.wrap(HEX.parseHex(raw)).order(ByteOrder.LITTLE_ENDIAN).position(body);
+        final ByteBuffer buffer = ByteBuffer.wrap(HEX.parseHex(raw))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .position(body);
         final List<String> inputs = new ArrayList<>();
         for (int left = readCount(buffer); left > 0; left--) {
             inputs.add(reversed(read(buffer, 32)) + ":" + buffer.getInt());
@@ -210,7 +214,8 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
     }
 
     private static String script(final String address) {
-        return HEX.formatHex(BitcoinAddress.script(address, BitcoinChain.REGTEST).orElseThrow());
+        return HEX.formatHex(
+                BitcoinAddress.script(address, BitcoinChain.REGTEST).orElseThrow());
     }
 
     private String block(final int height) {
