@@ -34,6 +34,11 @@ final class ChainGuard {
     private long heightAtRequest;
 
     private long nodeHeight = -1;
+    private long firstHeight = Long.MAX_VALUE;
+
+    /** The anchor is a transfer in an unserved block. Only a slow lookup can check it, so any block replaces it. */
+    private boolean isAnchorUnserved;
+
     private boolean trusted;
     private long verifiedAtMs = Long.MIN_VALUE;
     private long requestedAtMs;
@@ -93,6 +98,11 @@ final class ChainGuard {
         return nodeHeight;
     }
 
+    /** Returns the height at the first successful check; {@code Long.MAX_VALUE} before it. */
+    long firstHeight() {
+        return firstHeight;
+    }
+
     /** Returns the time at which the last successful check was requested, in ms. */
     long verifiedAtMs() {
         return verifiedAtMs;
@@ -102,8 +112,11 @@ final class ChainGuard {
     void seen(final NodeBlock newBlock) {
         nodeHeight = Math.max(nodeHeight, newBlock.height());
         seenHeight = Math.max(seenHeight, newBlock.height());
-        if (newBlock.height() > 0 && (anchor == null || anchor.isWorseThan(newBlock))) {
+        if (newBlock.isServed()
+                && newBlock.height() > 0
+                && (anchor == null || isAnchorUnserved || anchor.isWorseThan(newBlock))) {
             anchor = Anchor.of(newBlock);
+            isAnchorUnserved = false;
         }
         keepIfSmall(newBlock);
     }
@@ -138,7 +151,7 @@ final class ChainGuard {
         suspectedMeanwhile = false;
         final boolean isAnchorLarge = anchor != null && !anchor.isSmall();
         requestedAnchor = isAnchorLarge && smallBlock != null && trusted && !due ? smallBlock : anchor;
-        block = requestedAnchor == null ? null : client.block(requestedAnchor.height());
+        block = requestedAnchor == null ? null : read(requestedAnchor);
         if (isAnchorLarge && anchor.isKnown() && smallBlock == null && candidates < MAX_CANDIDATES) {
             // It is requested with the anchor, and counts only if that check passes, so it is of the same chain.
             candidate = client.block(++candidates);
@@ -146,13 +159,21 @@ final class ChainGuard {
         return 1;
     }
 
+    private CompletableFuture<Optional<NodeBlock>> read(final Anchor which) {
+        return which.isKnown() ? client.block(which.height()) : client.blockWith(which.height(), which.txId());
+    }
+
     private static boolean isUnderWay(final CompletableFuture<?> response) {
         return response != null && !response.isDone();
     }
 
+    private static boolean isUnserved(final Optional<NodeBlock> found) {
+        return found.isPresent() && !found.get().isServed();
+    }
+
     private void keepIfSmall(final NodeBlock found) {
         // The genesis block may be the same on every chain.
-        if (found.height() > 0 && Anchor.of(found).isSmall()) {
+        if (found.isServed() && found.height() > 0 && Anchor.of(found).isSmall()) {
             smallBlock = Anchor.of(found);
         }
     }
@@ -172,7 +193,8 @@ final class ChainGuard {
             }
             if (blockResponse != null && !requestedAnchor.isIn(blockResponse.join())) {
                 smallBlock = null;
-                if (heightResponse == null) {
+                // A block that was served before and now fails is no evidence of another chain.
+                if (heightResponse == null || requestedAnchor.isKnown() && isUnserved(blockResponse.join())) {
                     recheck("the node no longer has block " + requestedAnchor.height() + " as it was");
                 } else {
                     stop("the node no longer has " + requestedAnchor + ": it is another chain");
@@ -184,11 +206,15 @@ final class ChainGuard {
                 seenHeight = Math.max(seenHeight, nodeHeight);
             }
             if (blockResponse != null && !anchor.isKnown()) {
-                anchor = Anchor.of(blockResponse.join().orElseThrow());
+                isAnchorUnserved = isUnserved(blockResponse.join());
+                anchor = isAnchorUnserved
+                        ? anchor
+                        : Anchor.of(blockResponse.join().orElseThrow());
             }
             if (candidateResponse != null) {
                 candidateResponse.join().ifPresent(this::keepIfSmall);
             }
+            firstHeight = Math.min(firstHeight, nodeHeight);
             verifiedAtMs = requestedAtMs;
             trusted = !suspectedMeanwhile;
         } catch (final CompletionException ex) {

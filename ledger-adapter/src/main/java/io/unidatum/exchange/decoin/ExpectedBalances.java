@@ -38,9 +38,13 @@ final class ExpectedBalances {
         return moving.contains(wallet);
     }
 
+    long least(final Wallet wallet) {
+        return wallet.onChain() - spent.getOrDefault(wallet, 0L);
+    }
+
     /** Whether the recorded transfers account for the balance. */
     boolean explain(final Wallet wallet, final long balance) {
-        final long min = wallet.onChain() - spent.getOrDefault(wallet, 0L);
+        final long min = least(wallet);
         return FloatStep.isWithin(balance, min, min + received.getOrDefault(wallet, 0L));
     }
 }

@@ -11,7 +11,7 @@ final class OpenTransfer {
         SWEEP,
         /** A withdrawal's payment to an external address. */
         PAYOUT,
-        /** A self-transfer that makes the node produce a block. */
+        /** A self-transfer that makes the node produce a block, or puts a refused transfer beyond mining. */
         BLOCK;
 
         String code() {

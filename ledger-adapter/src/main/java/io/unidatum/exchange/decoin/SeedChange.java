@@ -86,7 +86,7 @@ final class SeedChange {
         balance = null;
         if (response.isCompletedExceptionally()) {
             nextMs = nowMs + context.retryMs;
-        } else if (wallet.version() == version && response.join() <= wallet.onChain()) {
+        } else if (wallet.version() == version && response.join() - wallet.unlisted() <= wallet.onChain()) {
             final String address = keys.address(wallet.path());
             database.change(connection -> WalletRecords.move(connection, wallet, address));
             LOGGER.info("wallet={} has moved from {} to {}", wallet.name(), wallet.address(), address);

@@ -82,6 +82,11 @@ final class SettlementTransfers implements TransferService {
     }
 
     @Override
+    public long firstHeight() {
+        return guard.firstHeight();
+    }
+
+    @Override
     public DecoinNodeClient node() {
         return client;
     }
@@ -200,6 +205,24 @@ final class SettlementTransfers implements TransferService {
         if (sender.spendable() <= 0) {
             sender = database.transact(connection -> WalletRecords.depositOf(connection, account, signer));
         }
+        sendToItself(sender, account);
+    }
+
+    @Override
+    public void advanceNonce(final int walletId, final long account) throws SQLException {
+        final Wallet sender = book.wallet(walletId);
+        final boolean isSending = book.open().stream().anyMatch(transfer -> transfer.sender() == sender);
+        if (!isSending && sender.spendable() > 0 && room() > 0) {
+            sendToItself(sender, account);
+        }
+    }
+
+    @Override
+    public boolean isRetired(final int walletId) {
+        return book.wallet(walletId).isOld();
+    }
+
+    private void sendToItself(final Wallet sender, final long account) throws SQLException {
         final SortedMap<String, Object> metadata = new TreeMap<>();
         metadata.put("fee", 0L);
         metadata.put("block", account);

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Follows the chain block by block to confirm accepted transfers. A lookup by id gets slower as the chain grows, so it
- * is used only for the oldest transfer, when that is overdue or was left pending by a previous process. Never blocks.
+ * is used only for the oldest transfer, when that is overdue, was left pending by a previous process, or may be in a
+ * block that the node does not serve. Never blocks.
  */
 final class Tracker {
     private final SettlementContext context;
@@ -29,6 +30,7 @@ final class Tracker {
     private OpenTransfer late;
     private long nextHeight = -1;
     private String lastHash;
+    private long unservedHeight = -1;
     private long lastRoundMs = Long.MIN_VALUE / 2;
 
     Tracker(
@@ -125,7 +127,7 @@ final class Tracker {
     }
 
     private void follow(final NodeBlock block) {
-        if (lastHash != null && !lastHash.equals(block.previousHash())) {
+        if (!block.mayFollow(lastHash)) {
             guard.stop("block " + block.height() + " of the node does not follow the one that was read before:"
                     + " it is another chain");
             return;
@@ -139,6 +141,11 @@ final class Tracker {
 
     private void find(final NodeBlock block) {
         guard.seen(block);
+        if (!block.isServed()) {
+            unservedHeight = block.height();
+            book.open().forEach(transfer -> transfer.lookUpAtMs(0));
+            return;
+        }
         final Map<String, OpenTransfer> byTxId = new HashMap<>();
         book.open().forEach(transfer -> byTxId.put(transfer.txId(), transfer));
         for (final String id : block.transactionIds()) {
@@ -160,7 +167,12 @@ final class Tracker {
                     + ") any more: it has lost what it had accepted");
         } else if (found.get().confirmed()) {
             updates.confirmed(late, found.get().height());
-            older = client.block(found.get().height());
+            if (found.get().height() == unservedHeight) {
+                // Look the next transfer up immediately, since it may be in the same block.
+                lastRoundMs = Long.MIN_VALUE / 2;
+            } else {
+                older = client.block(found.get().height());
+            }
         } else {
             findStuck(nowMs);
         }

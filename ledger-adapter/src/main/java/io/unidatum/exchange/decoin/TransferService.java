@@ -22,6 +22,9 @@ public interface TransferService {
     /** Returns the last known chain height; -1 before the node's first response. */
     long nodeHeight();
 
+    /** Returns the chain height when this session began. All posts of earlier sessions had ended by then. */
+    long firstHeight();
+
     /** Returns a non-blocking client for reading from the node. */
     DecoinNodeClient node();
 
@@ -90,6 +93,17 @@ public interface TransferService {
      * @throws SQLException if the commit's outcome is unknown, which ends the session.
      */
     void makeBlock(long account) throws SQLException;
+
+    /**
+     * Uses up a wallet's nonces so far with a self-transfer, unless one of its open transfers will do that.
+     *
+     * @param account the account that is waiting for it.
+     * @throws SQLException if the commit's outcome is unknown, which ends the session.
+     */
+    void advanceNonce(int walletId, long account) throws SQLException;
+
+    /** Whether a wallet derives from a retired seed, and is being drained. */
+    boolean isRetired(int walletId);
 
     /**
      * A withdrawal to pay.

@@ -13,6 +13,7 @@ final class Wallet {
     private long confirmed;
     private long target;
     private long setAside;
+    private long unlisted;
     private long pendingIn;
     private long pendingOut;
     private long unswept;
@@ -54,6 +55,7 @@ final class Wallet {
         address = newAddress;
         isOld = false;
         setAside = 0;
+        unlisted = 0;
         changed();
     }
 
@@ -90,6 +92,15 @@ final class Wallet {
     /** Returns the balance that the node should report, in base units, including minted funds that are not counted. */
     long onChain() {
         return confirmed + setAside;
+    }
+
+    /** Returns the surplus over {@link #onChain} whose origin the node does not list. It is never counted as funds. */
+    long unlisted() {
+        return unlisted;
+    }
+
+    void unlisted(final long amount) {
+        unlisted = amount;
     }
 
     /** Adds minted funds that are on chain but not counted. */

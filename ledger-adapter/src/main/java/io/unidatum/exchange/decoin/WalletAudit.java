@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A surplus comes from third-party payments, which are looked up and recorded once each. A deficit or an unknown
  * outgoing transfer stops settlement. Wallets of a retired seed are an exception: the seed may have been stolen, so the
- * loss is recorded and draining continues.
+ * loss is recorded and draining continues. Anyone can make the node refuse to list a wallet's history. Its balance
+ * alone then decides: a surplus is tolerated, but not counted.
  *
  * <p>Before the first post, all wallets must pass, including those with open transfers. The records may come from a
  * backup or a lagging replica, and so lack some of our on-chain transfers. See {@link ExpectedBalances}.
@@ -44,17 +47,21 @@ final class WalletAudit {
     /** Mismatches are tolerated for a few rounds, while a previous process's transfers are looked up by id. */
     private static final int MAX_MISMATCHES = 3;
 
+    /** How long to wait before asking again for a history that the node has refused, unless the surplus changes. */
+    private static final long RELIST_MS = TimeUnit.MINUTES.toMillis(10);
+
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final ChainGuard guard;
     private final WalletBook book;
     private final ExternalFlows flows;
     private final Map<Wallet, Lookup<Long>> balances = new LinkedHashMap<>();
-    private final Map<Wallet, Lookup<List<NodeTransaction>>> histories = new LinkedHashMap<>();
+    private final Map<Wallet, Lookup<Optional<List<NodeTransaction>>>> histories = new LinkedHashMap<>();
     private final Deque<Wallet> waiting = new ArrayDeque<>();
     private final Set<Wallet> suspects = new HashSet<>();
     private final Map<Wallet, Integer> unexplained = new HashMap<>();
     private final Map<Wallet, Long> differing = new HashMap<>();
+    private final Map<Wallet, Long> relistAtMs = new HashMap<>();
     private long nextMs;
     private boolean isRoundGood;
     private boolean hasMismatch;
@@ -145,8 +152,9 @@ final class WalletAudit {
                     isRoundGood &= completed;
                     continue;
                 }
+                final long tolerated = nowMs < relistAtMs.getOrDefault(wallet, 0L) ? wallet.unlisted() : 0;
                 if (wallet.isQuiet()
-                        ? FloatStep.isWithin(balance, wallet.onChain(), wallet.onChain())
+                        ? FloatStep.isWithin(balance, wallet.onChain() + tolerated, wallet.onChain() + tolerated)
                         : expected.explain(wallet, balance)) {
                     suspects.remove(wallet);
                     unexplained.remove(wallet);
@@ -154,7 +162,7 @@ final class WalletAudit {
                     isRoundGood = false;
                 } else {
                     differing.put(wallet, balance);
-                    histories.put(wallet, new Lookup<>(wallet.version(), client.transactions(wallet.address())));
+                    histories.put(wallet, new Lookup<>(wallet.version(), client.history(wallet.address())));
                 }
             } catch (final CompletionException ex) {
                 isRoundGood = false;
@@ -175,11 +183,18 @@ final class WalletAudit {
     }
 
     private int onHistories(final long nowMs) throws SQLException {
-        for (final Map.Entry<Wallet, Lookup<List<NodeTransaction>>> entry : histories.entrySet()) {
+        for (final Map.Entry<Wallet, Lookup<Optional<List<NodeTransaction>>>> entry : histories.entrySet()) {
             final Wallet wallet = entry.getKey();
             if (wallet.version() == entry.getValue().version()) {
                 try {
-                    explain(wallet, entry.getValue().response().join());
+                    final Optional<List<NodeTransaction>> history =
+                            entry.getValue().response().join();
+                    wallet.unlisted(0);
+                    if (history.isPresent()) {
+                        explain(wallet, history.get());
+                    } else {
+                        judgeByBalance(wallet, nowMs);
+                    }
                 } catch (final CompletionException ex) {
                     isRoundGood = false;
                     guard.recheck(String.valueOf(ex.getCause()));
@@ -231,6 +246,32 @@ final class WalletAudit {
             onMismatch(
                     wallet,
                     " should hold " + wallet.onChain() + " base units by the records, but the chain says otherwise");
+        }
+    }
+
+    private void judgeByBalance(final Wallet wallet, final long nowMs) throws SQLException {
+        final long balance = differing.get(wallet);
+        final long least = new ExpectedBalances(book).least(wallet);
+        if (FloatStep.isWithin(balance, least, Long.MAX_VALUE)) {
+            wallet.unlisted(Math.max(0, balance - least));
+            relistAtMs.put(wallet, nowMs + RELIST_MS);
+            suspects.remove(wallet);
+            unexplained.remove(wallet);
+            LOGGER.warn(
+                    "wallet={} address={} surplus={} is not counted: the node does not list the wallet's transfers",
+                    wallet.name(),
+                    wallet.address(),
+                    wallet.unlisted());
+        } else if (!wallet.isQuiet()) {
+            isRoundGood = false;
+        } else if (wallet.isOld()) {
+            final String id = "unlisted-" + wallet.id();
+            recordLoss(wallet, new NodeTransaction(id, wallet.address(), "", 0, true, guard.nodeHeight()), balance);
+        } else {
+            onMismatch(
+                    wallet,
+                    " has less than the " + least + " base units in the records, and the node does not list its"
+                            + " transfers: the records are older than the chain, or somebody else has its key");
         }
     }
 

@@ -1,10 +1,12 @@
 package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.decoin.node.NodeBlock;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,12 +44,16 @@ record TransferScan(RunScope scope, DecoinNodeClient node) implements Scan {
         final Findings findings = new Findings();
         long height = progress.cursor;
         Set<String> inBlock = Set.of();
+        boolean isServed = true;
         for (final Map.Entry<Long, String> transfer : transfers) {
             if (transfer.getKey() != height) {
                 height = transfer.getKey();
-                inBlock = DecoinCheck.await(node.block(height))
-                        .map(block -> Set.copyOf(block.transactionIds()))
-                        .orElse(Set.of());
+                final Optional<NodeBlock> block = DecoinCheck.await(node.blockWith(height, transfer.getValue()));
+                inBlock = block.map(each -> Set.copyOf(each.transactionIds())).orElse(Set.of());
+                isServed = block.map(NodeBlock::isServed).orElse(true);
+            } else if (!isServed) {
+                // One slow lookup suffices to show that the node has this block.
+                continue;
             }
             findings.transfers++;
             if (!inBlock.contains(transfer.getValue())) {

@@ -68,6 +68,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             differences = compare(differences.keySet());
         }
+        dropUnlistedSurpluses(differences);
         final Findings findings = progress.findings;
         for (final Difference difference : differences.values()) {
             findings.add(difference);
@@ -76,6 +77,25 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
         findings.wallets += ids.size();
         progress.cursor = ids.get(ids.size() - 1);
         return ids.size() < limit;
+    }
+
+    /** Anyone can send dust that the node never lists. It cannot be recorded, and counts towards no balance. */
+    private void dropUnlistedSurpluses(final Map<Integer, Difference> differences) throws SQLException {
+        final List<Integer> ids = differences.keySet().stream()
+                .filter(id -> differences
+                                .get(id)
+                                .found()
+                                .compareTo(differences.get(id).expected())
+                        > 0)
+                .toList();
+        if (ids.isEmpty()) {
+            return;
+        }
+        for (final DecoinRecords.Wallet wallet : scope.read(connection -> DecoinRecords.wallets(connection, ids))) {
+            if (DecoinCheck.await(node.history(wallet.address())).isEmpty()) {
+                differences.remove(wallet.id());
+            }
+        }
     }
 
     private Map<Integer, Difference> compare(final Collection<Integer> ids) throws SQLException {

@@ -7,9 +7,7 @@ import io.unidatum.exchange.decoin.node.NodeTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Scans DeCoin blocks in order for transfers to deposit addresses. Deposits and the scan position are committed
  * together, so each block is recorded once. A block that does not link to the previous one indicates a different chain,
- * and stops settlement. Never blocks on the node.
+ * and stops settlement. A block that the node does not serve is passed, and {@link DepositSearch} finds its deposits.
+ * Never blocks on the node.
  */
 final class ChainScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(ChainScanner.class);
@@ -29,6 +28,7 @@ final class ChainScanner {
     private final TransferService transfers;
     private final ScanRecords records;
     private final UnreadableBlocks unreadable;
+    private final DepositSearch search;
     private final List<CompletableFuture<Optional<NodeBlock>>> requests = new ArrayList<>();
     private ScanRecords.Position position;
     private long nextMs;
@@ -40,6 +40,7 @@ final class ChainScanner {
         this.transfers = transfers;
         records = new ScanRecords(transfers.chain(), transfers.acceptsMinted());
         unreadable = new UnreadableBlocks(records);
+        search = new DepositSearch(context, transfers, records);
     }
 
     /** Returns the height of the next block to scan; -1 until the position is loaded. */
@@ -52,6 +53,7 @@ final class ChainScanner {
             // Discard outstanding requests, since the node is no longer trusted.
             requests.clear();
             retry = null;
+            search.discardResponses();
             return 0;
         }
         if (position == null) {
@@ -60,6 +62,11 @@ final class ChainScanner {
             return 1;
         }
         retryHeld(nowMs);
+        final boolean isAtTip = position.nextHeight() > transfers.nodeHeight();
+        return (isAtTip ? search.doWork(position.nextHeight(), nowMs) : 0) + scan(nowMs);
+    }
+
+    private int scan(final long nowMs) throws SQLException {
         if (!requests.isEmpty()) {
             return requests.stream().allMatch(CompletableFuture::isDone) ? collect(nowMs) : 0;
         }
@@ -72,7 +79,7 @@ final class ChainScanner {
             final NodeBlock block =
                     retry.exceptionally(failure -> Optional.empty()).join().orElse(null);
             retry = null;
-            if (block != null) {
+            if (block != null && block.isServed()) {
                 transfers.database().change(connection -> {
                     records.record(connection, find(connection, List.of(block)));
                     unreadable.clear(connection, block);
@@ -127,8 +134,7 @@ final class ChainScanner {
     }
 
     private static boolean follows(final NodeBlock block, final ScanRecords.Position end) {
-        return block.height() == end.nextHeight()
-                && (end.lastHash() == null || end.lastHash().equals(block.previousHash()));
+        return block.height() == end.nextHeight() && block.mayFollow(end.lastHash());
     }
 
     private void record(final List<NodeBlock> blocks, final ScanRecords.Position end) throws SQLException {
@@ -137,6 +143,9 @@ final class ChainScanner {
             records.record(connection, found);
             for (final NodeBlock block : blocks) {
                 unreadable.hold(connection, block);
+                if (!block.isServed()) {
+                    search.onUnserved(connection, block.height());
+                }
             }
             records.advance(connection, position, end);
             at(found, FundsStep.BEFORE_SCAN_COMMIT);
@@ -151,20 +160,9 @@ final class ChainScanner {
     }
 
     private List<Found> find(final Connection connection, final List<NodeBlock> blocks) throws SQLException {
-        final List<NodeTransaction> transactions =
-                blocks.stream().flatMap(block -> block.transactions().stream()).toList();
-        final Map<String, Long> accounts = records.accounts(
+        return records.find(
                 connection,
-                transactions.stream().map(NodeTransaction::recipient).distinct().toList());
-        final Map<NodeTransaction, Integer> copies = new LinkedHashMap<>();
-        transactions.stream()
-                .filter(transaction -> transaction.amount() > 0 && accounts.containsKey(transaction.recipient()))
-                // A self-transfer that triggers a block is not a deposit.
-                .filter(transaction -> !transaction.sender().equals(transaction.recipient()))
-                .forEach(transaction -> copies.merge(transaction, 1, Integer::sum));
-        return copies.entrySet().stream()
-                .map(entry -> new Found(accounts.get(entry.getKey().recipient()), entry.getKey(), entry.getValue()))
-                .toList();
+                blocks.stream().flatMap(block -> block.transactions().stream()).toList());
     }
 
     private void at(final List<Found> found, final FundsStep step) {

@@ -34,7 +34,8 @@ final class DecoinPayouts {
     static final String UNPAID = """
             SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
               (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
-              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text)
+              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text),
+              (SELECT p.attempts FROM withdrawal_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
             FROM withdrawals w
             WHERE w.state = 1 AND w.asset_id = (SELECT asset_id FROM assets WHERE name = 'DEC') AND w.withdrawal_id > ?
               AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.withdrawal_id = w.withdrawal_id
@@ -47,6 +48,7 @@ final class DecoinPayouts {
     private final OpenItems open;
     private final ClusterCommands commands;
     private final PayoutHistory history;
+    private final RefusedPayouts refused;
 
     private long nextMs;
     private long after;
@@ -67,6 +69,7 @@ final class DecoinPayouts {
         this.open = open;
         this.commands = commands;
         history = new PayoutHistory(transfers, context.retryMs);
+        refused = new RefusedPayouts(transfers, context.retryMs);
     }
 
     /** Returns the number of withdrawals that could not be paid in the last round. */
@@ -129,7 +132,7 @@ final class DecoinPayouts {
             return fail(withdrawal, hazard.get(), nowMs);
         }
         if (withdrawal.is(HeldItem.State.REJECTED)) {
-            return isClear(withdrawal, nowMs)
+            return isSuperseded(withdrawal) && isClear(withdrawal, nowMs)
                     ? fail(withdrawal, "rejected by the operator", nowMs)
                     : await(
                             withdrawal,
@@ -137,7 +140,10 @@ final class DecoinPayouts {
                             "withdrawal " + withdrawal.id()
                                     + " is not refunded until the chain shows that it was not paid");
         }
-        if (isPaused) {
+        if (!isSuperseded(withdrawal) || isPaused) {
+            return 0;
+        }
+        if (withdrawal.isRefusedForGood() && !refused.isRetryDue(withdrawal.item())) {
             return 0;
         }
         final long networkFee = Math.min(context.networkFee, withdrawal.fee());
@@ -160,6 +166,9 @@ final class DecoinPayouts {
         if (!isClear(withdrawal, nowMs)) {
             return 0;
         }
+        if (withdrawal.isRefusedForGood()) {
+            refused.hold(withdrawal.item());
+        }
         transfers.pay(
                 new Payout(
                         withdrawal.id(), withdrawal.account(), withdrawal.address(), withdrawal.amount(), networkFee),
@@ -174,10 +183,15 @@ final class DecoinPayouts {
         return 1;
     }
 
+    private boolean isSuperseded(final Withdrawal withdrawal) throws SQLException {
+        return withdrawal.attempts() == 0 || refused.isSuperseded(withdrawal.id(), withdrawal.account());
+    }
+
     /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */
     private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
         if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
             return !withdrawal.is(HeldItem.State.HELD)
+                    || withdrawal.isRefusedForGood()
                     || transfers.database().transact(connection -> HeldItems.clear(connection, withdrawal.item()));
         }
         final Optional<String> doubt = history.doubt(withdrawal.address());
@@ -229,12 +243,24 @@ final class DecoinPayouts {
                         row.getLong(4),
                         row.getLong(5),
                         row.getString(6),
-                        row.getString(7)),
+                        row.getString(7),
+                        row.getInt(8)),
                 after);
     }
 
     private record Withdrawal(
-            long id, long account, String address, long amount, long fee, String waitReason, String hold) {
+            long id,
+            long account,
+            String address,
+            long amount,
+            long fee,
+            String waitReason,
+            String hold,
+            int attempts) {
+        boolean isRefusedForGood() {
+            return RefusedPayouts.isRefusedForGood(attempts);
+        }
+
         boolean is(final HeldItem.State state) {
             return state.text().equals(hold);
         }

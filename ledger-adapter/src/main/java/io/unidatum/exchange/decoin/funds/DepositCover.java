@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.decoin.TransferService;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.FloatStep;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;
@@ -97,6 +98,10 @@ final class DepositCover {
         try {
             balance = request.balance().join();
         } catch (final CompletionException ex) {
+            if (DecoinNodeClient.failure(ex).isPassing()) {
+                transfers.recheck(String.valueOf(ex.getCause()));
+                return;
+            }
             for (final DepositCredits.Due deposit : request.deposits()) {
                 hold(deposit, "the network's node does not confirm it yet", String.valueOf(ex.getCause()));
             }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
+import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,6 +32,13 @@ final class PayoutHistory {
             SELECT block_height FROM settlement_transfers WHERE chain = ? AND state = 'confirmed'
               AND confirmed_at < (SELECT requested_at FROM withdrawals WHERE withdrawal_id = ?) - interval '1 hour'
             ORDER BY transfer_id DESC LIMIT 1""";
+
+    private static final String WAS_ATTEMPTED =
+            "SELECT EXISTS (SELECT FROM withdrawal_payouts WHERE withdrawal_id = ?)";
+    private static final String WALLETS = "SELECT address FROM settlement_wallets WHERE kind <> 'deposit'";
+
+    /** The node has mined what was pending at a session's start within this many blocks, of 2,000 transfers each. */
+    private static final int BACKLOG_BLOCKS = 8;
 
     private final TransferService transfers;
     private final Map<Long, Lookup> lookups = new HashMap<>();
@@ -78,7 +86,7 @@ final class PayoutHistory {
             }
             return known == ids.size();
         } catch (final CompletionException ex) {
-            onFailure(lookup, "no history of " + address + ": " + ex.getCause(), nowMs);
+            onFailure(lookup, ex.getCause(), nowMs);
             return false;
         }
     }
@@ -111,12 +119,21 @@ final class PayoutHistory {
                     withdrawalId,
                     new Lookup(address, nowMs, false, transfers.node().transactions(address)));
         } else if (!isInFlight(Lookup::isSearch)) {
-            final long from = transfers
-                    .database()
-                    .byIndex(connection -> Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId));
+            final BlockSearch.Scope scope = transfers.database().byIndex(connection -> scope(connection, withdrawalId));
             lookups.put(
-                    withdrawalId, new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, from)));
+                    withdrawalId,
+                    new Lookup(address, nowMs, true, BlockSearch.start(transfers.node(), address, scope)));
         }
+    }
+
+    /** Only an earlier session can have made a payment that the records lack, but a failed one can be mined later. */
+    private BlockSearch.Scope scope(final Connection connection, final long withdrawalId) throws SQLException {
+        return new BlockSearch.Scope(
+                Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId),
+                Sql.is(connection, WAS_ATTEMPTED, withdrawalId)
+                        ? Long.MAX_VALUE
+                        : transfers.firstHeight() + BACKLOG_BLOCKS,
+                Sql.list(connection, WALLETS, row -> row.getString(1)));
     }
 
     private boolean isInFlight(final Predicate<Lookup> which) {
@@ -131,16 +148,20 @@ final class PayoutHistory {
     }
 
     /**
-     * Records a failed lookup and schedules a retry. Only the first failure for an address triggers a recheck of the
-     * node; otherwise, one customer's address could repeatedly stall all payouts.
+     * Records a failed lookup and schedules a retry. Only an address's first failure triggers a recheck of the node,
+     * and only if it is passing; otherwise, one customer's address could repeatedly stall all payouts.
      */
-    private void onFailure(final Lookup lookup, final String message, final long nowMs) {
+    private void onFailure(final Lookup lookup, final Throwable cause, final long nowMs) {
+        final String message = "no history of " + lookup.address() + ": " + cause;
+        final boolean isPassing = cause instanceof NodeException failure && failure.isPassing();
         final Failure before = failures.getOrDefault(lookup.address(), Failure.NONE);
         final long retryAtMs = nowMs + (retryMs << Math.min(before.count(), MAX_DOUBLINGS));
-        final boolean isSearchNext = before.count() > 0 && !lookup.isSearch();
-        final String doubt = lookup.isSearch() ? message : before.doubt();
-        failures.put(lookup.address(), new Failure(before.count() + 1, retryAtMs, isSearchNext, doubt));
-        if (before.count() == 0) {
+        final boolean isSearchNext = !lookup.isSearch() && (before.count() > 0 || !isPassing);
+        final boolean isDoubtful = lookup.isSearch() && (!isPassing || before.count() >= MAX_DOUBLINGS);
+        failures.put(
+                lookup.address(),
+                new Failure(before.count() + 1, retryAtMs, isSearchNext, isDoubtful ? message : before.doubt()));
+        if (before.count() == 0 && isPassing) {
             transfers.recheck(message);
         }
     }

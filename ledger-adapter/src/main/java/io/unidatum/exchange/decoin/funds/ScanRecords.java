@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -62,6 +63,24 @@ record ScanRecords(int chain, boolean acceptsMinted) {
                     (Object) valid);
         }
         return accounts;
+    }
+
+    /** Selects the deposits among confirmed transfers, in their order. */
+    List<ChainScanner.Found> find(final Connection connection, final List<NodeTransaction> transactions)
+            throws SQLException {
+        final Map<String, Long> accounts = accounts(
+                connection,
+                transactions.stream().map(NodeTransaction::recipient).distinct().toList());
+        final Map<NodeTransaction, Integer> copies = new LinkedHashMap<>();
+        transactions.stream()
+                .filter(transaction -> transaction.amount() > 0 && accounts.containsKey(transaction.recipient()))
+                // A self-transfer that triggers a block is not a deposit.
+                .filter(transaction -> !transaction.sender().equals(transaction.recipient()))
+                .forEach(transaction -> copies.merge(transaction, 1, Integer::sum));
+        return copies.entrySet().stream()
+                .map(entry -> new ChainScanner.Found(
+                        accounts.get(entry.getKey().recipient()), entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     void record(final Connection connection, final List<ChainScanner.Found> deposits) throws SQLException {

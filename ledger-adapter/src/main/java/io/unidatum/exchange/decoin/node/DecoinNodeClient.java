@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
@@ -37,6 +38,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     private final ExecutorService executor;
     private final BoundedHttpClient http;
     private final NodeReads reads;
+    private final BlockReads blocks;
     private volatile long token;
     private volatile long greatestToken;
 
@@ -71,6 +73,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         limits.executor = executor;
         http = new BoundedHttpClient(limits);
         reads = new NodeReads(http, this.url);
+        blocks = new BlockReads(reads);
     }
 
     /** Returns the classified cause of a failed read. Any other failure counts as passing. */
@@ -215,21 +218,7 @@ public final class DecoinNodeClient implements AutoCloseable {
      * @return the index of its last block.
      */
     public CompletableFuture<Long> height(final long near) {
-        return announced(has(near).thenCompose(there -> there ? search(near, Long.MAX_VALUE, 1) : search(0, near, 1)));
-    }
-
-    /** Finds the tip in [{@code present}, {@code absent}): doubles the step until a block is missing, then bisects. */
-    private CompletableFuture<Long> search(final long present, final long absent, final long step) {
-        if (absent - present <= 1) {
-            return CompletableFuture.completedFuture(present);
-        }
-        final boolean isBounded = absent != Long.MAX_VALUE;
-        final long next = isBounded ? present + (absent - present) / 2 : present + step;
-        return has(next).thenCompose(there -> there ? search(next, absent, 2 * step) : search(present, next, step));
-    }
-
-    private CompletableFuture<Boolean> has(final long height) {
-        return get("/block/" + height).thenApply(response -> response.statusCode() == OK);
+        return announced(blocks.height(near));
     }
 
     /** Returns the confirmed balance less pending spends, in base units. See {@link FloatStep} for rounding. */
@@ -237,12 +226,26 @@ public final class DecoinNodeClient implements AutoCloseable {
         return announced(get("/balance/" + address).thenApply(NodeResponses::balance));
     }
 
-    /** Returns the block at a height; empty if the height is above the tip. */
+    /** Returns the block at a height, which may be {@link NodeBlock#unserved}; empty above the tip. */
     public CompletableFuture<Optional<NodeBlock>> block(final long height) {
-        return announced(get("/block/" + height)
-                .thenApply(response -> response.statusCode() == NOT_FOUND
-                        ? Optional.empty()
-                        : Optional.of(NodeResponses.block(NodeResponses.json(response)))));
+        return announced(blocks.read(height, NodeResponses::block, NodeBlock.unserved(height)));
+    }
+
+    /** As {@link #block}, but an unserved block lists one transfer, if a lookup by its id finds it there. */
+    public CompletableFuture<Optional<NodeBlock>> blockWith(final long height, final String id) {
+        return announced(block(height)
+                .thenCompose(block -> block.isEmpty() || block.get().isServed()
+                        ? CompletableFuture.completedFuture(block)
+                        : transaction(id)
+                                .thenApply(found -> Optional.of(NodeBlock.unserved(
+                                        height,
+                                        found.filter(each -> each.height() == height).stream()
+                                                .toList())))));
+    }
+
+    /** Returns a block's raw JSON, which is a missing node if the block is unserved; empty above the tip. */
+    public CompletableFuture<Optional<JsonNode>> rawBlock(final long height) {
+        return announced(blocks.read(height, json -> json, MissingNode.getInstance()));
     }
 
     /**
@@ -253,6 +256,15 @@ public final class DecoinNodeClient implements AutoCloseable {
     public CompletableFuture<List<NodeTransaction>> transactions(final String address) {
         return announced(get("/transactions/" + address)
                 .thenApply(response -> NodeResponses.history(NodeResponses.json(response))));
+    }
+
+    /** As {@link #transactions}, but empty if the node permanently refuses to list them. */
+    public CompletableFuture<Optional<List<NodeTransaction>>> history(final String address) {
+        return announced(transactions(address)
+                .thenApply(Optional::of)
+                .exceptionallyCompose(failure -> BlockReads.isPermanent(failure)
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure)));
     }
 
     /** Returns all pending transfers, in the node's order. */

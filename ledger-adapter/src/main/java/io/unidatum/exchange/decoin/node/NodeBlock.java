@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /**
  * A block as reported by a node.
  *
+ * @param hash null if the block is unserved, as is {@code previousHash}.
  * @param transactions the transactions that could be parsed.
  * @param unreadable those that could not.
  */
@@ -26,6 +27,25 @@ public record NodeBlock(
         public boolean mayPay(final Set<String> addresses) {
             return recipient == null || addresses.contains(recipient);
         }
+    }
+
+    /** Stands for a block that exists, but that the node permanently fails to serve. */
+    static NodeBlock unserved(final long height) {
+        return unserved(height, List.of());
+    }
+
+    static NodeBlock unserved(final long height, final List<NodeTransaction> known) {
+        return new NodeBlock(height, null, null, known, List.of());
+    }
+
+    /** Whether the node served the block. If not, it may contain any transfer. */
+    public boolean isServed() {
+        return hash != null;
+    }
+
+    /** Whether the block can succeed the one with this hash, which is null if it is unknown. */
+    public boolean mayFollow(final String lastHash) {
+        return lastHash == null || !isServed() || lastHash.equals(previousHash);
     }
 
     /** The ids of the block's transactions, as far as they are known. */

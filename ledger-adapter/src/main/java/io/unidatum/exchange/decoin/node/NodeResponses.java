@@ -146,6 +146,15 @@ public final class NodeResponses {
         return validators;
     }
 
+    /** Parses the node's status, whose {@code chain_height} is one more than the height of its last block. */
+    static long blockCount(final HttpResponse<String> response) {
+        final JsonNode count = json(response).path("chain_height");
+        if (!count.isIntegralNumber()) {
+            throw failure(response, "without chain_height");
+        }
+        return count.longValue();
+    }
+
     /** The node writes balances as floats. */
     static long balance(final HttpResponse<String> response) {
         final JsonNode balance = json(response).path("balance");
@@ -153,7 +162,8 @@ public final class NodeResponses {
             throw failure(response, "without balance");
         }
         if (balance.decimalValue().stripTrailingZeros().scale() > 0) {
-            throw failure(response, "with a non-integer balance: " + balance);
+            throw new CompletionException(
+                    NodeException.permanent(describe(response, "with a non-integer balance: " + balance)));
         }
         return saturated(balance);
     }

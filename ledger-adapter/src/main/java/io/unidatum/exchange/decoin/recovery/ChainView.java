@@ -20,6 +20,7 @@ final class ChainView {
 
     private final DecoinNodeClient node;
     private final OwnAddresses own;
+    private final OwnHistories histories;
     private final Map<String, ChainTransfer> sent = new LinkedHashMap<>();
     private final Map<String, ChainTransfer> deposited = new LinkedHashMap<>();
     private final long firstHeight;
@@ -30,6 +31,7 @@ final class ChainView {
             final DecoinNodeClient node, final OwnAddresses own, final long firstHeight, final String lastHash) {
         this.node = node;
         this.own = own;
+        histories = new OwnHistories(node, own);
         this.firstHeight = firstHeight;
         nextHeight = firstHeight;
         this.lastHash = lastHash;
@@ -81,7 +83,7 @@ final class ChainView {
         while (!isAtEnd) {
             final List<CompletableFuture<Optional<JsonNode>>> requests = new ArrayList<>();
             for (int i = 0; i < MAX_CONCURRENT_REQUESTS; i++) {
-                requests.add(node.read("/block/" + (nextHeight + i)));
+                requests.add(node.rawBlock(nextHeight + i));
             }
             for (final CompletableFuture<Optional<JsonNode>> response : requests) {
                 final Optional<JsonNode> block = response.join();
@@ -94,6 +96,11 @@ final class ChainView {
     }
 
     private void takeBlock(final JsonNode block) {
+        if (block.isMissingNode()) {
+            histories.inBlock(nextHeight++).forEach(this::take);
+            lastHash = null;
+            return;
+        }
         if (!block.path("transactions").isArray()) {
             throw new CompletionException(new IllegalStateException("block " + nextHeight + " has an unknown shape"));
         }

@@ -68,8 +68,15 @@ public final class NodeTrial {
         boolean isRewarded = true;
         for (long next = Math.max(0, height - LAST_BLOCKS); next <= height; next++) {
             final NodeBlock block = node.block(next).join().orElseThrow();
-            isChained &= hash == null || hash.equals(block.previousHash());
+            if (!block.isServed()) {
+                findings.accept(new Finding(
+                        Verdict.BEWARE,
+                        "blocks",
+                        "block " + next + " is not served: its deposits are found by address"));
+            }
+            isChained &= block.mayFollow(hash);
             isRewarded &= next == 0
+                    || !block.isServed()
                     || (!block.transactions().isEmpty()
                             && !block.transactions().get(0).isSigned()
                             && block.transactions().get(0).amount() <= MAX_REWARD);
