@@ -95,7 +95,8 @@ final class DepositBacking {
         final List<String> wallets = session.own().wallets();
         // With manual payouts there is no hot wallet, so simulate a transfer to the deposit address of account 0. That
         // account does not exist, so the address is ours and unused.
-        final List<String> recipients = wallets.isEmpty() ? List.of(session.own().deposit(0)) : wallets;
+        final List<String> recipients =
+                wallets.isEmpty() ? List.of(session.own().deposit(0)) : wallets;
         Optional<String> obstacle = Optional.empty();
         // Some tokens refuse a frozen recipient. The deposit can be swept as long as any wallet may receive it.
         for (final String recipient : recipients) {

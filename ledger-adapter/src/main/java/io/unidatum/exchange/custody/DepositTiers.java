@@ -37,7 +37,8 @@ final class DepositTiers {
             WITH own AS (SELECT * FROM network_deposits WHERE account_id = ? AND network = ? AND asset = ?
               AND (state = 'small' OR deposit_id = decode(?, 'hex')))
             UPDATE network_deposits SET state = 'due'
-            WHERE deposit_id IN (SELECT deposit_id FROM own) AND (SELECT sum(amount) FROM own) >= ?""";
+            WHERE deposit_id IN (SELECT deposit_id FROM own)
+              AND (SELECT sum(amount) FROM own WHERE missing_units < units) >= ?""";
 
     private final NetworkSession session;
 

@@ -60,19 +60,18 @@ final class FeeTrial {
         if (compared == 0) {
             return new Finding(Verdict.BEWARE, what, "no fee could be compared with its sender's balance: try again");
         }
-        if (differing < agreeing) {
-            return new Finding(Verdict.OK, what, agreeing + " of " + compared + " fees agree with senders' balances");
+        if (differing == 0) {
+            return new Finding(Verdict.OK, what, agreeing + " fees agree with their senders' balances");
         }
-        return new Finding(
-                Verdict.FAILED,
-                what,
-                differing + " of " + compared + " fees differ from what their senders paid (" + example
-                        + "): this chain's fees are not supported");
+        final String detail = differing + " of " + compared + " fees differ from what their senders paid: " + example;
+        return differing < agreeing
+                ? new Finding(Verdict.BEWARE, what, detail)
+                : new Finding(Verdict.FAILED, what, detail + ". This chain's fees are not supported");
     }
 
     /**
      * Returns how much of the coin each plain sender should have lost. Like the exchange's own addresses, these pay a
-     * fee to transfer something. They receive none of the coin in the block, and none of their transactions is in doubt.
+     * fee to transfer something. They receive none of the coin in the block, and have no transaction in doubt.
      */
     private Map<String, BigInteger> spending(final Block block) {
         final Set<List<String>> transfers = block.changes().stream()

@@ -187,7 +187,7 @@ final class NetworkCredits {
                 return 0;
             }
             if (asset.amount(units.get()).equals(Optional.of(0L))) {
-                unclaimed.put(deposit.id(), "nothing of it has arrived");
+                small.putBack(deposit);
                 return 1;
             }
             if (checks.areNeeded(deposit)) {

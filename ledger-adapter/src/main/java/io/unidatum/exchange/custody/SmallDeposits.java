@@ -32,6 +32,10 @@ final class SmallDeposits {
             UPDATE network_deposits SET missing_units = ?, is_measured = true
             WHERE deposit_id = decode(?, 'hex') AND state = 'small'""";
 
+    private static final String PUT_BACK = """
+            UPDATE network_deposits SET state = 'small', is_measured = true
+            WHERE network = ? AND deposit_id = decode(?, 'hex') AND state = 'due'""";
+
     /** Reconciliation's checkpoints may already include the reported amount. */
     private static final String DISCARD_TOTALS =
             "DELETE FROM network_totals WHERE network = ? AND asset = ? AND block_height >= ?";
@@ -74,6 +78,12 @@ final class SmallDeposits {
             }
         }
         return work;
+    }
+
+    /** Lets a due deposit of which nothing has arrived wait again. It is verified anew with the account's next one. */
+    void putBack(final OpenDeposit deposit) throws SQLException {
+        session.change(PUT_BACK, deposit.id());
+        balances.forget(deposit);
     }
 
     private int measure(final OpenDeposit deposit, final Head head, final Set<String> inFlight)

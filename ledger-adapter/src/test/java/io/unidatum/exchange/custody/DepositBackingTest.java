@@ -99,7 +99,8 @@ class DepositBackingTest extends PayingHarness {
         payWithAFalseTrace(ALICE, FINNEY);
         anvil.pay(address(ALICE), ether(2));
         anvil.mint(address(ALICE), FIVE_DOLLARS);
-        mineUntil(() -> shown(ALICE), List.of("credited 5", "credited 2", "credited 0.001", "credited 5", "credited 1"));
+        mineUntil(
+                () -> shown(ALICE), List.of("credited 5", "credited 2", "credited 0.001", "credited 5", "credited 1"));
     }
 
     @Test

@@ -137,7 +137,8 @@ class AdoptionTest {
         harness.node().faults().mining(false);
         final String address = harness.outsider();
         final long id = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, address);
-        harness.runUntil("posted", () -> !harness.client().transactions(address).join().isEmpty());
+        harness.runUntil(
+                "posted", () -> !harness.client().transactions(address).join().isEmpty());
         harness.crash();
         harness.payInMilliseconds(harness.outsider(), 1);
         harness.node().faults().mining(true);

@@ -40,7 +40,8 @@ class UnservedBlockTest {
         harness.node().faults().mining(false);
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 0, harness.outsider());
         harness.runUntil(
-                "posted", () -> harness.number("SELECT count(*) FROM settlement_transfers WHERE state = 'pending'") == 1);
+                "posted",
+                () -> harness.number("SELECT count(*) FROM settlement_transfers WHERE state = 'pending'") == 1);
         harness.pay(deposits, 500);
         harness.payInMilliseconds(harness.outsider(), 1);
         harness.node().faults().mining(true);

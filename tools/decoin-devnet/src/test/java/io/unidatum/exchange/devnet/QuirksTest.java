@@ -60,7 +60,10 @@ class QuirksTest {
         assertThat(balance(BOB.address())).isOne();
         assertThat(client.get("/mempool").status()).isEqualTo(200);
         for (final String path : List.of(
-                "/block/2", "/transaction/" + id, "/transactions/" + ALICE.address(), "/transactions/" + BOB.address())) {
+                "/block/2",
+                "/transaction/" + id,
+                "/transactions/" + ALICE.address(),
+                "/transactions/" + BOB.address())) {
             assertThat(client.get(path).status()).as(path).isEqualTo(500);
         }
     }

@@ -22,9 +22,9 @@ final class Receipts {
     private static final String TRANSFER = "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
     private static final int TRANSFER_TOPICS = 3;
-    private static final Set<String> RECEIPT =
-            Stream.concat(Stream.of("transactionHash", "blockHash", "status"), TransactionFee.FIELDS.stream())
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> RECEIPT = Stream.concat(
+                    Stream.of("transactionHash", "blockHash", "status"), TransactionFee.FIELDS.stream())
+            .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> LOG = Set.of("address", "transactionHash");
 
     /** Maps lower-case contract addresses to asset names. */
