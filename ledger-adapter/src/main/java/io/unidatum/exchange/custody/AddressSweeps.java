@@ -123,9 +123,7 @@ final class AddressSweeps {
             }
         }
         final List<Unswept> page = queue.nextPage();
-        // The wallets may be where a paused asset is being lost, and they pay nothing during the pause.
-        final Set<String> paused =
-                page.isEmpty() ? Set.of() : session.database().byIndex(WithdrawalPauses::assets);
+        final Set<String> paused = page.isEmpty() ? Set.of() : paused();
         for (final Unswept each : page) {
             if (paused.contains(each.asset()) || isBusy(each.account())) {
                 continue;
@@ -160,9 +158,13 @@ final class AddressSweeps {
         request.nonce = sweep.nonce();
         final Price offered = sweep.price();
         // Later deposits wait for a sweep of their own, which checks its wallet and any pause again.
-        request.units =
-                output.leftOut() ? BigInteger.ZERO : request.units.min(output.units().add(heldBack(offered, asset)));
-        if (!output.leftOut() && (request.units.signum() <= 0 || isBeingFunded(request.account))) {
+        request.units = output.leftOut()
+                ? BigInteger.ZERO
+                : request.units.min(output.units().add(heldBack(offered, asset)));
+        if (!output.leftOut()
+                && (request.units.signum() <= 0
+                        || isBeingFunded(request.account)
+                        || paused().contains(asset.asset()))) {
             return null;
         }
         final Price now = price(request, asset);
@@ -182,6 +184,11 @@ final class AddressSweeps {
 
     private static String name(final int account, final String asset) {
         return "the sweep of account " + account + "'s " + asset;
+    }
+
+    /** The wallets may be where a paused asset is being lost, and they pay nothing during the pause. */
+    private Set<String> paused() throws SQLException {
+        return session.database().byIndex(WithdrawalPauses::assets);
     }
 
     private List<Payment> open() {
@@ -358,7 +365,8 @@ final class AddressSweeps {
             }
             request.price = request.price.within(total.subtract(missing));
         }
-        return payments.sweep(request, new Output(recipient(request), asset.asset(), request.units, null, false), before);
+        return payments.sweep(
+                request, new Output(recipient(request), asset.asset(), request.units, null, false), before);
     }
 
     /** Whether less than a minimum deposit remains, apart from the unused fee. A sweep can fail or miss a deposit. */
@@ -383,11 +391,13 @@ final class AddressSweeps {
             return true;
         }
         if (AddressHistory.isIncomplete(session, account)
-                || !session.list(UNCHECKED, row -> 1, (long) account, asset.asset()).isEmpty()) {
+                || !session.list(UNCHECKED, row -> 1, (long) account, asset.asset())
+                        .isEmpty()) {
             return false;
         }
         session.change(SWEPT, head.height(), (long) account, asset.asset());
-        backoffs.keySet().removeIf(each -> each.account() == account && each.asset().equals(asset.asset()));
+        backoffs.keySet()
+                .removeIf(each -> each.account() == account && each.asset().equals(asset.asset()));
         return true;
     }
 

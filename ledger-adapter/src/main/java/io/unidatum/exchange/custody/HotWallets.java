@@ -301,7 +301,8 @@ final class HotWallets implements Wallets {
             throws NodeException {
         final List<Integer> payers = new ArrayList<>();
         for (final int wallet : states.senders(asset, head)) {
-            if (states.hasFees(wallet, head) && states.spare(wallet, asset, head).compareTo(units) >= 0) {
+            if (states.hasFees(wallet, head)
+                    && states.spare(wallet, asset, head).compareTo(units) >= 0) {
                 payers.add(wallet);
             }
         }

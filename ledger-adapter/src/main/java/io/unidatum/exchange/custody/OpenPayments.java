@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks every outgoing transaction from its signature until it is confirmed and recorded in the ledger. Each version is
- * stored before it is broadcast. Not thread safe.
+ * Tracks every outgoing transaction from its signature until it is confirmed and recorded in the ledger. Each version
+ * is stored before it is broadcast. Not thread safe.
  *
  * <p>The vault's file is authoritative. PostgreSQL stores the position from which to read it, so a restored database
  * finds every payment signed since the backup. Only sweeps, which pay no third party, are not in that file. A sweep's
@@ -45,7 +45,7 @@ final class OpenPayments {
             ON CONFLICT (withdrawal_id) DO UPDATE SET transaction_ids = excluded.transaction_ids,
               sent_version = coalesce(network_payouts.sent_version, cardinality(network_payouts.transaction_ids))""";
 
-    /** A restored database may lack a withdrawal that the newest version leaves out, and that an older one still pays. */
+    /** A restored database may lack a withdrawal that the newest version leaves out, but an older one pays. */
     private static final String LEFT_OUT = """
             INSERT INTO network_payouts (network, transaction_ids, withdrawal_id, sent_version)
             SELECT ?, ?, withdrawal_id, 0 FROM withdrawals

@@ -187,10 +187,11 @@ final class PaymentDelivery {
                 payment.signedMs());
     }
 
-    /** Holds a refused payment's withdrawals. If operators have released one, the last broadcast was its new attempt. */
+    /** Holds a refused payment's withdrawals. If operators released one, the last broadcast was its new attempt. */
     private void hold(final Payment payment) throws SQLException {
         final String detail = OpenPayments.name(payment) + ": " + payments.broadcastError(payment);
-        final List<Output> owed = payment.outputs().stream().filter(this::isOwed).toList();
+        final List<Output> owed =
+                payment.outputs().stream().filter(this::isOwed).toList();
         if (owed.isEmpty()) {
             return;
         }

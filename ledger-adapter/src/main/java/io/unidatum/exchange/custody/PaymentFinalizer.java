@@ -175,9 +175,7 @@ final class PaymentFinalizer {
             return false;
         }
         final String id = mined.transaction();
-        // Another withdrawal of a batch may have paid the same address.
-        final boolean isLeftOut = output.leftOut() && id.equals(payment.ids().get(payment.ids().size() - 1));
-        final Predicate<Block> pays = block -> !isLeftOut && block.pays(id, output.address(), output.asset());
+        final Predicate<Block> pays = block -> pays(block, id, payment, output);
         final boolean isPaid = session.nodes().confirm(mined.height(), true, pays);
         if (!isPaid
                 && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.hasOutcome(id)))) {
@@ -198,9 +196,32 @@ final class PaymentFinalizer {
                     "complete-withdrawal",
                     nowMs);
         } else {
-            fail(withdrawal.id(), withdrawal.account(), output.leftOut() ? REFUSED_BY_NETWORK : FAILED_ON_NETWORK, nowMs);
+            fail(
+                    withdrawal.id(),
+                    withdrawal.account(),
+                    output.leftOut() ? REFUSED_BY_NETWORK : FAILED_ON_NETWORK,
+                    nowMs);
         }
         return false;
+    }
+
+    /**
+     * Whether a mined version paid an output. A Bitcoin batch may still pay the address of a withdrawal that it leaves
+     * out, for another withdrawal, so that one counts as paid only if the address has received more outputs than those.
+     */
+    private static boolean pays(final Block block, final String id, final Payment payment, final Output output) {
+        final long others = payment.outputs().stream()
+                .filter(other ->
+                        output.leftOut() && !other.leftOut() && other.address().equals(output.address()))
+                .count();
+        if (others == 0) {
+            return block.pays(id, output.address(), output.asset());
+        }
+        final long received = block.changes().stream()
+                .filter(change ->
+                        change.transaction().equals(id) && change.address().equals(output.address()))
+                .count();
+        return received > others;
     }
 
     private int state(final Payment.Withdrawal withdrawal) {

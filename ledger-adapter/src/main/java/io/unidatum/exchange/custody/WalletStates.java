@@ -47,14 +47,29 @@ final class WalletStates {
         bystander = session.own().deposit(Integer.MAX_VALUE);
     }
 
-    /** Returns the wallets that are neither frozen nor held up by a refused payment. */
+    /**
+     * Returns the wallets that are neither frozen nor held up by a refused payment. One that the nodes refuse to
+     * simulate is left out too, and the refusal is thrown only if no other remains.
+     */
     List<Integer> senders(final NetworkAsset asset, final Head head) throws NodeException {
         final List<Integer> senders = new ArrayList<>();
+        NodeException refusal = null;
         for (int wallet = 0; wallet < wallets.size(); wallet++) {
-            if (unmined(wallet).stream().noneMatch(payments::isRefused)
-                    && !isFrozen(wallets.get(wallet), asset, head)) {
-                senders.add(wallet);
+            try {
+                if (unmined(wallet).stream().noneMatch(payments::isRefused)
+                        && !isFrozen(wallets.get(wallet), asset, head)) {
+                    senders.add(wallet);
+                }
+            } catch (final NodeException ex) {
+                if (ex.isPassing()) {
+                    throw ex;
+                }
+                refusal = ex;
             }
+        }
+        if (senders.isEmpty() && refusal != null) {
+            needHeldUpWallets();
+            throw refusal;
         }
         return senders;
     }
@@ -87,7 +102,7 @@ final class WalletStates {
                 || unmined(payment.wallet()).stream().anyMatch(other -> other.nonce() > payment.nonce());
     }
 
-    /** Whether a node proves that an address cannot send a token, because of a freeze or because the token is paused. */
+    /** Whether a node proves that an address cannot send a token, because it is frozen or the token is paused. */
     boolean isFrozen(final String address, final NetworkAsset asset, final Head head) throws NodeException {
         if (asset.contract() == null) {
             return false;

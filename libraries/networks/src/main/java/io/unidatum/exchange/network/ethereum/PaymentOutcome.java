@@ -52,8 +52,8 @@ public enum PaymentOutcome {
                 continue;
             }
             final Payment.Output output = payment.outputs().get(0);
-            final boolean isEmpty =
-                    output.leftOut() && id.equals(payment.ids().get(payment.ids().size() - 1));
+            final boolean isEmpty = output.leftOut()
+                    && id.equals(payment.ids().get(payment.ids().size() - 1));
             if (!isEmpty && receipt.get().number("status").signum() != 0) {
                 return EXECUTED;
             }
