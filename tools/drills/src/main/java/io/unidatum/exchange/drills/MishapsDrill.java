@@ -119,8 +119,7 @@ final class MishapsDrill implements AutoCloseable {
     private boolean judge() throws IOException, InterruptedException, SQLException {
         final long beganNs = System.nanoTime();
         // After a timeout, each mishap's own check says what is missing.
-        failure(() -> Await.until("all customers are served", SETTLED, POLL, this::isSettled))
-                .forEach(console::line);
+        awaitSettled().forEach(console::line);
         final long settledS = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);
         final List<String> unreconciled = new ArrayList<>(failure(this::awaitReconciliations));
         final List<String> failed = new ArrayList<>();
@@ -128,6 +127,9 @@ final class MishapsDrill implements AutoCloseable {
             if (!run.judge(verdict)) {
                 failed.add(run.name());
             }
+        }
+        if (failed.isEmpty()) {
+            verdict.check("refused payments that are mined at the end are booked", awaitSettled());
         }
         // Let the exchange read the blocks that thawed its wallets, and then Bitcoin's last one.
         unreconciled.addAll(failure(this::awaitReconciliations));
@@ -140,6 +142,10 @@ final class MishapsDrill implements AutoCloseable {
         console.figure("mishaps_failed", failed.size(), "mishaps");
         console.figure("settled_after", settledS, "s");
         return console.verdict(verdict, "No mishap stopped an honest customer.");
+    }
+
+    private List<String> awaitSettled() {
+        return failure(() -> Await.until("all customers are served", SETTLED, POLL, this::isSettled));
     }
 
     private boolean isSettled() throws IOException, SQLException {

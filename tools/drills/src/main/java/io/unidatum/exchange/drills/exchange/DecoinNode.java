@@ -59,18 +59,23 @@ public final class DecoinNode {
 
     /** Sends base units from a new wallet. Without development funding, the exchange counts only signed transfers. */
     public void paySigned(final String address, final long amount) {
-        paySigned(address, amount, System.currentTimeMillis() / 1_000);
+        submit(sign(address, amount, System.currentTimeMillis() / 1_000));
     }
 
-    /** Sends base units from a new wallet, with any timestamp. The node expects seconds, but does not check that. */
-    public void paySigned(final String address, final long amount, final long timestamp) {
+    /** Funds a new wallet, and returns its transfer. The node expects the timestamp in seconds, but takes any. */
+    public String sign(final String address, final long amount, final long timestamp) {
         final OutsideWallet wallet = new OutsideWallet();
         pay(wallet.address(), amount);
         Await.until(
                 "the payer has DEC",
                 MINED,
                 () -> get("/balance/" + wallet.address()).path("balance").asDouble() > 0);
-        final JsonNode response = post("/transaction", wallet.transfer(address, amount, timestamp));
+        return wallet.transfer(address, amount, timestamp);
+    }
+
+    /** Posts a transfer from {@link #sign}. */
+    public void submit(final String transfer) {
+        final JsonNode response = post("/transaction", transfer);
         if (!response.path("data").has("transaction_id")) {
             throw new IllegalStateException("the DeCoin node refused a signed transfer: " + response);
         }

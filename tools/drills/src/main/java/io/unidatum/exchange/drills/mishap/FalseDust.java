@@ -2,8 +2,11 @@ package io.unidatum.exchange.drills.mishap;
 
 import static io.unidatum.exchange.drills.mishap.Asset.ONE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A stranger sends less than the minimum to a customer's address, through a contract that anvil's tracer reports as
@@ -43,7 +46,13 @@ final class FalseDust implements Mishap {
 
     @Override
     public void strike(final Customers customers) throws IOException {
-        chain.node().send(CONTRACT, DUST_WEI, "");
+        final String id = chain.node().send(CONTRACT, DUST_WEI, "");
+        final JsonNode trace = chain.node().call("debug_traceTransaction", id, Map.of("tracer", "callTracer"));
+        final String address = customers.address(ACCOUNT, token);
+        final List<String> recipients = trace.findValuesAsText("to");
+        if (recipients.stream().filter(address::equalsIgnoreCase).count() != 2) {
+            throw new IllegalStateException("this anvil does not trace the payment twice: " + trace);
+        }
         customers.deposit(ACCOUNT, token, 50_000 * ONE);
         customers.awaitCredits();
         customers.withdraw(ACCOUNT, token, 40_000 * ONE);
