@@ -114,12 +114,18 @@ final class CoinRecords {
         final NetworkAsset asset = session.settings().coin();
         final long minimum = asset.units(asset.minimum()).longValue();
         final List<String> ids = block.coins().stream()
-                .filter(coin -> coin.units() >= minimum && coin.address().equals(session.own().cold()))
+                .filter(coin -> coin.units() >= minimum
+                        && coin.address().equals(session.own().cold()))
                 .map(Coin::transaction)
                 .distinct()
                 .toList();
         for (final String id : ids) {
-            Sql.change(connection, COLD_TRANSACTION, session.name(), id, block.coldTransactions().get(id));
+            Sql.change(
+                    connection,
+                    COLD_TRANSACTION,
+                    session.name(),
+                    id,
+                    block.coldTransactions().get(id));
         }
     }
 }
