@@ -22,9 +22,10 @@ hosts_with_role() {
     done
 }
 primary() { hosts_with_role primary; }
+# has_synchronous_standbys PRIMARY COUNT
+has_synchronous_standbys() { returns "$1" "$2" "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'"; }
 is_redundant() {
-    [ "$(hosts_with_role synchronous | wc --lines)" = 2 ] && [ -n "$(primary)" ] &&
-        returns "$(primary)" 2 "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'"
+    [ "$(hosts_with_role synchronous | wc --lines)" = 2 ] && [ -n "$(primary)" ] && has_synchronous_standbys "$(primary)" 2
 }
 await_redundancy() { wait_for 120 "PostgreSQL does not have two synchronous standbys" is_redundant; }
 
