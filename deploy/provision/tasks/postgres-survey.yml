@@ -27,7 +27,7 @@
       holds: "{{ all_present or not uses_patroni or 'patroni' in postgres_roles }}"
       problem: Setting up Patroni needs all three hosts
 
-- import_tasks: database-versions.yml
+- include_tasks: database-versions.yml
   when: uses_patroni
 
 # Under Patroni, commits would wait until a whole copy had been made.
