@@ -26,6 +26,10 @@ final class ScratchPostgres implements AutoCloseable {
     private static final int STATUS_LINE = 7;
     private static final int MAX_MAJOR_VERSION = 40;
     private static final int MIN_MAJOR_VERSION = 13;
+    private static final int LOCKS_FOR_CLIENTS = 1_024;
+
+    /** For a folder that goes into service: it records the limit, and no standby can start on it with a lower one. */
+    private static final int DEFAULT_LOCKS = 64;
 
     private final Path data;
     private final int port;
@@ -83,7 +87,7 @@ final class ScratchPostgres implements AutoCloseable {
                 "--default_transaction_read_only=off",
                 "--shared_preload_libraries=",
                 "--max_logical_replication_workers=0",
-                "--max_locks_per_transaction=1024",
+                "--max_locks_per_transaction=" + (host.isEmpty() ? DEFAULT_LOCKS : LOCKS_FOR_CLIENTS),
                 "--autovacuum=off",
                 // The new timeline's history waits until this folder is put into service, and is archived then.
                 "--archive_mode=on",
