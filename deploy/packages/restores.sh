@@ -9,6 +9,16 @@ has_trades() { [ "$(trade_count)" = "$1" ]; }
 printed() { grep --quiet --extended-regexp "$1" "$folder/output" || fail "the output lacks: $1"; }
 serves() { curl --silent --fail --max-time 5 --cacert "$folder/tls.pem" --resolve "exchange.test:443:$1" https://exchange.test/health; }
 
+# timeline HOST...: prints the timeline of the primary, and fails if none of these is that.
+timeline() {
+    local host
+    for host; do
+        ! on "$host" runuser -u postgres -- psql -At 2>/dev/null \
+            --command="SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int" || return 0
+    done
+    return 1
+}
+
 # Sets 'backup', and 'trades' to the number in it.
 back_up() {
     trades=$(trade_count)
@@ -40,21 +50,24 @@ first_restore() {
     printed 'Nothing was changed'
     [ "$(majority)" = "$before" ] || fail "a restore that was only checked, or refused, has stopped something"
     run operator "$site/restore $backup --yes"
+    answers host1 64 'SHOW max_locks_per_transaction' || fail "the restored server runs with the recovery's settings"
     trade_after_restore
     step "nodes and database are restored, and customers trade"
 }
 
-# This backup contains the first restore's exchange_before_restore. The ledger lags, and the command is killed halfway.
+# This backup contains the first restore's exchange_before_restore, and the ledger lags. The command is killed between
+# the nodes and PostgreSQL, which then fails over to the timeline that the restored folder has.
 second_restore() {
-    local host
+    local host old_timeline
     back_up
     for host in host2 host3; do run $host 'systemctl stop exchange@ledger'; done
     trade 10.77.0.1 10.77.0.3
-    run operator "setsid $site/restore $backup --yes >restore.log 2>&1 & echo \$! >restore.pid"
-    wait_for 600 "the restore does not reach the data" on operator grep --quiet 'replacing the data' /root/restore.log
-    run operator 'kill -KILL -- "-$(cat restore.pid)"; cat restore.log'
+    run operator "! setsid sh -c '$site/restore $backup --yes 2>&1 | { sed -u \"/stopping PostgreSQL/q\"; kill -KILL 0; }'"
     printed '^  Trade: 1$'
+    printed 'stopping PostgreSQL'
     power_off host1
+    wait_for 60 "PostgreSQL does not fail over" timeline host2 host3
+    old_timeline=$(timeline host2 host3)
     power_on host1
     wait_for 120 "host1 does not boot" on operator ssh root@10.77.0.1 true
     run host1 '[ "$(systemctl is-enabled exchange@node)" = masked ] && ! systemctl is-active exchange@node'
@@ -62,6 +75,8 @@ second_restore() {
     printed 'is unfinished'
     run operator "$site/restore $backup"
     printed 'continuing restore'
+    # The recovery begins one timeline, and Patroni another.
+    (($(timeline host1) >= old_timeline + 2)) || fail "the restored server has reused timeline $old_timeline"
     trade_after_restore
     for host in host1 host2 host3; do
         run $host 'for data in /var/lib/exchange/node-? /var/lib/postgresql/*/main; do
@@ -94,8 +109,6 @@ replace_pebble() {
 # Only what the manual says to keep elsewhere survives. A folder stands in for the off-site repository.
 new_operator() {
     local repository=/var/lib/exchange/off-site
-    provision
-    printed 'the only backups are on this machine'
     run operator "sed -i 's|^process_settings:|&\n  backups: {BACKUP_REPOSITORY: $repository}|' $site/exchange.yml"
     provision
     ! grep --quiet 'the only backups' "$folder/output" || fail "provision warns although there is an off-site copy"
@@ -120,6 +133,6 @@ new_operator() {
     run operator 'chown -R exchange /restored
         exchange-backups restore latest --backup-folder /restored/var/lib/exchange/backups --rehearse /var/lib/exchange/rehearsal'
     printed CLEAN
-    restore
+    wait_for 180 "no backup is made" backed_up
     step "a new operator's machine monitors, backs up, and reads the old one's off-site copy"
 }

@@ -39,5 +39,10 @@ replace_folder() {
     sync --file-system "$1"
 }
 
+# Prints the highest timeline that a PostgreSQL server has begun or followed, or nothing for the first.
+newest_timeline() {
+    [ ! -d "$1/pg_wal" ] || find "$1/pg_wal/" -maxdepth 1 -name '*.history' -printf '%f\n' | sort | sed -n '$s/\..*//p'
+}
+
 # read_journal FOLDER ACTION OPTION...
 read_journal() { EXCHANGE_ENV_FILE=/dev/null DATA_DIR=$(dirname "$1") exchange journal "${@:2}" --node-dir "$1"; }

@@ -12,9 +12,13 @@ check_database_hosts() {
         read -r database_version "database_unit[$host]" "database_folder[$host]" <<<"$description"
         on "$host" postgres check_folder "${database_folder[$host]}"
     done
+    ! uses_patroni || patronictl list >/dev/null || fail "etcd does not answer: see 'exchange manual postgres-failover#repairs'"
 }
 
 uses_patroni() { [ "${database_unit[${database_hosts[0]}]}" = patroni ]; }
+
+# It would wait for etcd without a limit.
+patronictl() { on "${database_hosts[0]}" root timeout 60 patronictl -c /etc/patroni/config.yml "$@"; }
 
 # Sets 'primary'.
 find_primary() {
@@ -30,7 +34,7 @@ on_primary() { on "$primary" postgres "$@"; }
 provision_script() { on "$1" root env SECOND_SITE=off bash -c "$(<"$deploy/provision/files/$2")" "${@:2}"; }
 
 stage_database_files() {
-    local host=${database_hosts[0]} data=$scratch/postgres
+    local host=${database_hosts[0]} data=$scratch/postgres timeline
     [ "$(in_scratch cat "$data/PG_VERSION")" = "$database_version" ] \
         || fail "the backup is not one of PostgreSQL $database_version, which the hosts have"
     # The settings of the backup's time would override today's.
@@ -38,17 +42,43 @@ stage_database_files() {
     in_scratch sed -i '/^synchronous_standby_names/d' "$data/postgresql.auto.conf"
     in_scratch tar -C "$data" -c . | on "$host" postgres stage_folder "${database_folder[$host]}"
     for host in "${database_hosts[@]:1}"; do on "$host" postgres stage_empty_folder "${database_folder[$host]}"; done
+    host=${database_hosts[0]}
+    timeline=$(on "$host" postgres newest_timeline "${database_folder[$host]}.restored")
+    write_durably "$record/timeline" "$timeline"
+}
+
+# Whether an old server has got as far as the timeline that the recovery has begun.
+is_timeline_taken() {
+    local host timeline
+    for host in "${database_hosts[@]}"; do
+        timeline=$(on "$host" postgres newest_timeline "${database_folder[$host]}") || fail "$host does not answer"
+        [[ $timeline < $(<"$record/timeline") ]] || return 0
+    done
+    return 1
+}
+
+stop_database() {
+    local host
+    # The primary is the last, so that Patroni does not fail over.
+    find_primary || true
+    for host in "${database_hosts[@]}"; do
+        [ "$host" = "$primary" ] || on "$host" root hold_unit "${database_unit[$host]}"
+    done
+    on "$primary" root hold_unit "${database_unit[$primary]}"
+    # The archive would refuse the restored server's WAL, since it has other files of the same names.
+    is_timeline_taken || return 0
+    say "PostgreSQL has failed over meanwhile: recovering the backup again, on a new timeline"
+    prepare_database
+    ! is_timeline_taken || say "warning: the backup's repository lacks the last failover. If another repository has it," \
+        "that one may refuse WAL from now on: start a new BACKUP_FOLDER then"
 }
 
 # It refuses for as long as the leader key of a Patroni that has crashed is valid.
-forget_former_primary() {
-    printf 'exchange\nYes I am aware\n' \
-        | on "${database_hosts[0]}" root patronictl -c /etc/patroni/config.yml remove exchange >/dev/null
-}
+forget_former_primary() { patronictl remove exchange <<<$'exchange\nYes I am aware' >/dev/null; }
 
 replace_database_files() {
     local host
-    for host in "${database_hosts[@]}"; do on "$host" root hold_unit "${database_unit[$host]}"; done
+    once stop_database "stopping PostgreSQL"
     for host in "${database_hosts[@]}"; do on "$host" postgres replace_folder "${database_folder[$host]}" "$1"; done
     ! uses_patroni || await "etcd to forget the former primary" forget_former_primary
 }

@@ -126,12 +126,8 @@ continue_restore() {
     say "continuing restore $restore_id of $first_scope from $backup"
 }
 
-# Decrypts and recovers the backup, and copies it next to the live data. Most failures, such as a lack of space, thus
-# come while the exchange is still untouched.
-prepare_data() {
-    local -i node
-    in_scratch rm -rf "$scratch"
-    in_scratch mkdir --mode=700 "$scratch"
+prepare_database() {
+    in_scratch rm -rf "$scratch/postgres"
     exchange_restore "$backup" --postgres-to "$scratch/postgres" ${until:+--until "$until"} >/dev/null
     if in_scratch test -f "$scratch/postgres"; then
         write_durably "$record/method" dump
@@ -139,6 +135,15 @@ prepare_data() {
         write_durably "$record/method" files
         stage_database_files
     fi
+}
+
+# Decrypts and recovers the backup, and copies it next to the live data. Most failures, such as a lack of space, thus
+# come while the exchange is still untouched.
+prepare_data() {
+    local -i node
+    in_scratch rm -rf "$scratch"
+    in_scratch mkdir --mode=700 "$scratch"
+    prepare_database
     $with_nodes || return 0
     exchange_restore "$backup" --member 0 --node-dir "$scratch/node" >/dev/null
     for ((node = 0; node < node_count; node++)); do
