@@ -39,7 +39,22 @@ boot() {
     on operator cat /root/.ssh/id_ed25519.pub | on "$1" sh -c 'cat >~/.ssh/authorized_keys'
 }
 
-provision_command="PIP_NO_INDEX=1 PIP_FIND_LINKS=/srv/supplies /srv/deploy/provision/provision $site"
+# manual PAGE TEXT: prints the page's first block of code that has this text.
+manual() {
+    TEXT=$2 awk '
+        /^ *```/ { if (inside && index(block, ENVIRON["TEXT"])) { printf "%s", block; exit } inside = !inside; block = ""; next }
+        inside { block = block $0 "\n" }' "$here/../../docs/operators/$1"
+}
+# follow HOST PAGE TEXT [SED]: runs such a block, edited as the page asks for.
+follow() {
+    local commands
+    commands=$(manual "$2" "$3" | sed "${4:-}")
+    [ -n "$commands" ] || fail "$2 no longer shows: $3"
+    run "$1" "$commands"
+}
+
+pip_settings='PIP_NO_INDEX=1 PIP_FIND_LINKS=/srv/supplies'
+provision_command="$pip_settings /srv/deploy/provision/provision $site"
 provision() { run operator "$provision_command"; }
 # refuses TEXT: checks that provision fails with this message.
 refuses() {
@@ -47,4 +62,4 @@ refuses() {
     said "$1"
 }
 # said TEXT: checks that the last command has printed this, however Ansible has folded its lines.
-said() { tr -s ' \n' ' ' <"$folder/output" | grep --fixed-strings "$1" >/dev/null || fail "provision did not say: $1"; }
+said() { tr -s ' \n' ' ' <"$folder/output" | grep --fixed-strings "$1" >/dev/null || fail "the command did not say: $1"; }
