@@ -25,6 +25,13 @@ interrupt_restore() {
     cat "$folder/interrupted"
 }
 
+# A kill between the two halves of 'docker run' leaves such a container, which holds its volume.
+abandon_container() {
+    docker create --label "exchange.restore=$COMPOSE_PROJECT_NAME" --volume "${COMPOSE_PROJECT_NAME}_scratch:/scratch" \
+        "${EXCHANGE_IMAGE:-exchange:latest}" >/dev/null
+}
+users_of_scratch() { docker ps --all --quiet --filter "volume=${COMPOSE_PROJECT_NAME}_scratch" | wc --lines; }
+
 # trade NAME: opens the markets again, and trades.
 trade() {
     check "$1" 'is open' "$root/deploy/exchange" operator admin resume all --reason restore
@@ -69,7 +76,8 @@ step_backup() {
 step_restore() {
     local -i kept
     kept=$(kept_nodes 2>/dev/null)
-    # The restored exchange will have forgotten them.
+    # No scheduled backup may follow these changes, which the restored exchange must have forgotten.
+    compose stop backups 2>/dev/null
     check 'after backup' 'committed' commit 2
     check 'after backup' 'credited' deposit
     check 'after backup' 'completed' withdraw
@@ -91,7 +99,10 @@ step_restore() {
     check 'second restore' '"status":"new"' order 1001 sell 104
     check 'second restore' 'which only the nodes have' interrupt_restore
     check 'second restore' 'is unfinished' refuses make up
+    abandon_container
+    check 'second restore' '^[1-9]' users_of_scratch
     check 'second restore' 'continuing restore' restore latest
+    check 'second restore' '^0$' users_of_scratch
     check 'second restore' "^$((kept + 2))\$" kept_nodes
     trade 'second restore'
     check 'second restore' 'completed' withdraw
