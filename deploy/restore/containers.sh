@@ -10,8 +10,8 @@ node_count=${#nodes[@]}
 # with_volume VOLUME FOLDER COMMAND...: not through Compose, which does not always pass the end of its input on. Without a
 # log, because the output may be a decrypted backup.
 with_volume() {
-    docker run --rm --interactive --network=none --cap-drop=ALL --log-driver=none --volume "$(volume "$1"):$2" \
-        --entrypoint="$3" "$(setting EXCHANGE_IMAGE exchange:latest)" "${@:4}"
+    docker run --rm --label "$restore_label" --interactive --network=none --cap-drop=ALL --log-driver=none \
+        --volume "$(volume "$1"):$2" --entrypoint="$3" "$(setting EXCHANGE_IMAGE exchange:latest)" "${@:4}"
 }
 
 in_scratch() { with_volume scratch /scratch "$@"; }
@@ -21,7 +21,7 @@ on_node() {
         restore "$2" "/data/node-$1" "${@:3}"
 }
 
-exchange_restore() { compose run --rm --no-deps -T restore "$@"; }
+exchange_restore() { compose run --rm --label "$restore_label" --no-deps -T restore "$@"; }
 
 service_container() {
     containers --quiet --filter "label=com.docker.compose.service=$1" --filter label=com.docker.compose.oneoff=False
@@ -41,6 +41,7 @@ primary_has_data() {
 }
 
 check_deployment() {
+    remove_restore_containers
     require_image
     require_networks
     require_backups
@@ -105,7 +106,8 @@ stage_database_files() { :; }
 replace_database_files() {
     compose stop postgres postgres-standby
     compose up --no-start --no-deps postgres postgres-standby
-    docker run --rm --network=none --user=root --cap-drop=ALL --cap-add={CHOWN,DAC_OVERRIDE,FOWNER} --entrypoint=bash \
+    docker run --rm --label "$restore_label" --network=none --entrypoint=bash \
+        --user=root --cap-drop=ALL --cap-add={CHOWN,DAC_OVERRIDE,FOWNER} \
         --volume "$(volume postgres):/primary" --volume "$(volume postgres-standby):/standby" \
         --volume "$(volume scratch):/scratch" --volume "$root/deploy/postgres:/scripts:ro" \
         "$(postgres_image)" /scripts/install-restored.sh "$scratch/postgres" "$1" \
