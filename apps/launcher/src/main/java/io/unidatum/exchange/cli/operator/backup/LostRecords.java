@@ -64,37 +64,46 @@ public final class LostRecords {
     private record Section(String title, String query) {}
 
     /**
-     * Prints one line per record. The ledger may have lagged, so even an empty list never proves that nothing is lost.
+     * Prints one line per record.
      *
      * @param sequence the sequence of the restored exchange's last event.
-     * @return whether the database is beyond the sequence.
+     * @return the number of records; at least 1 if the database is ahead, or if it lags and so proves nothing.
      * @throws SQLException on a database error.
      */
-    public boolean print(final long sequence) throws SQLException {
+    public long print(final long sequence) throws SQLException {
         try (Connection connection = database.getConnection()) {
             connection.setAutoCommit(false);
             connection.setReadOnly(true);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             final long stored = Sql.number(connection, POSITION);
-            final boolean isAhead = stored > sequence;
-            if (isAhead) {
-                out.println("PostgreSQL is at sequence " + stored + ", " + (stored - sequence) + " events beyond "
-                        + sequence + ":");
-                for (final Section section : SECTIONS) {
-                    print(connection, section, sequence);
-                }
-                out.println();
-            } else {
-                out.println("PostgreSQL is at sequence " + stored + ", not beyond " + sequence
+            if (stored < sequence) {
+                out.println("PostgreSQL is at sequence " + stored + ", behind " + sequence
                         + ": it cannot show what is lost");
+                printJournalAdvice(sequence);
+                return 1;
             }
-            out.println("The old nodes may have later events: exchange journal dump --member NUMBER --node-dir FOLDER"
-                    + " --after " + Math.max(stored, sequence));
-            return isAhead;
+            if (stored == sequence) {
+                out.println(
+                        "PostgreSQL is at sequence " + stored + ", not beyond " + sequence + ": nothing is lost there");
+                printJournalAdvice(sequence);
+                return 0;
+            }
+            out.println("PostgreSQL is at sequence " + stored + ", " + (stored - sequence) + " events beyond "
+                    + sequence + ":");
+            long count = 0;
+            for (final Section section : SECTIONS) {
+                count += print(connection, section, sequence);
+            }
+            return Math.max(1, count);
         }
     }
 
-    private void print(final Connection connection, final Section section, final long sequence) throws SQLException {
+    private void printJournalAdvice(final long sequence) {
+        out.println("Later events are only in the old nodes' folders: exchange journal dump --member NUMBER"
+                + " --node-dir FOLDER --after " + sequence);
+    }
+
+    private long print(final Connection connection, final Section section, final long sequence) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(section.query())) {
             statement.setFetchSize(1_000);
             statement.setLong(1, sequence);
@@ -108,6 +117,7 @@ public final class LostRecords {
                 }
             }
             out.println("  " + count + (count == 1 ? " row" : " rows"));
+            return count;
         }
     }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restores nodes from a backup into empty folders. Use the same backup for every node.",
             "With --compare-with-postgres it changes nothing, and lists what PostgreSQL has beyond the backup.",
-            "Exit code of the comparison: 1 if PostgreSQL is ahead, 2 if it is not and so cannot show what is lost.",
+            "Exit code of the comparison: 0 if PostgreSQL ends with the backup, 1 if it is ahead or lags.",
             "Exit code of a rehearsal: 0 if it is clean, 1 if there are differences, 2 if it could not finish."
         },
         footer = {
@@ -50,7 +50,6 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
     private static final Logger LOGGER = LoggerFactory.getLogger(RestoreCommand.class);
     private static final Path LATEST = Path.of("latest");
     private static final int UNFINISHED = 2;
-    private static final int INCONCLUSIVE = 2;
 
     @Mixin
     private ClusterSettings cluster;
@@ -311,9 +310,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
 
     private int compare(final long sequence) {
         try {
-            final LostRecords records = new LostRecords(postgres.connections(data, "exchange-restore"), out());
-            // Never 0, which scripts would read as an all-clear.
-            return records.print(sequence) ? 1 : INCONCLUSIVE;
+            final long lost = new LostRecords(postgres.connections(data, "exchange-restore"), out()).print(sequence);
+            out().flush();
+            return lost == 0 ? 0 : 1;
         } catch (final SQLException ex) {
             throw new UserError("PostgreSQL at " + postgres.server.host + ":" + postgres.server.port
                     + " cannot be read: " + ex.getMessage());

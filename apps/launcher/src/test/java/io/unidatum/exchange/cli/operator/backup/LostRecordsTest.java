@@ -33,31 +33,14 @@ class LostRecordsTest {
 
     @Test
     void shouldNotSayThatNothingIsLostIfTheLedgerIsBehind() throws SQLException {
-        assertThat(lostRecords())
-                .startsWith("PostgreSQL is at sequence 0, not beyond 43: it cannot show what is lost")
-                .contains("--node-dir FOLDER --after 43");
-    }
-
-    @Test
-    void shouldNotSayThatNothingIsLostIfTheLedgerEndsWithTheBackup() throws SQLException {
         final StringWriter text = new StringWriter();
 
-        final boolean isAhead = new LostRecords(source, new PrintWriter(text)).print(0);
+        final long lost = new LostRecords(source, new PrintWriter(text)).print(RESTORED_SEQUENCE);
 
-        assertThat(isAhead).isFalse();
+        assertThat(lost).isPositive();
         assertThat(text.toString())
-                .startsWith("PostgreSQL is at sequence 0, not beyond 0: it cannot show what is lost")
-                .contains("--node-dir FOLDER --after 0");
-    }
-
-    @Test
-    void shouldSayThatTheListEndsWhereTheLedgerDoes() throws SQLException {
-        new GeneratedLedger(source, 2).addMonths(1, 8);
-        try (Connection connection = source.getConnection()) {
-            Sql.execute(connection, "UPDATE journal_position SET sequence = 1000");
-        }
-
-        assertThat(lostRecords().strip()).endsWith("--node-dir FOLDER --after 1000");
+                .contains("PostgreSQL is at sequence 0, behind 43", "--node-dir")
+                .doesNotContain("nothing is lost");
     }
 
     @Test
