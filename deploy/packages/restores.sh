@@ -70,6 +70,7 @@ second_restore() {
     old_timeline=$(timeline host2 host3)
     power_on host1
     wait_for 120 "host1 does not boot" on operator ssh root@10.77.0.1 true
+    # shellcheck disable=SC2016 # expanded on the host
     run host1 '[ "$(systemctl is-enabled exchange@node)" = masked ] && ! systemctl is-active exchange@node'
     run operator "! $site/restore latest --postgres-only --yes"
     printed 'is unfinished'
@@ -79,6 +80,7 @@ second_restore() {
     (($(timeline host1) >= old_timeline + 2)) || fail "the restored server has reused timeline $old_timeline"
     trade_after_restore
     for host in host1 host2 host3; do
+        # shellcheck disable=SC2016 # expanded on the host
         run $host 'for data in /var/lib/exchange/node-? /var/lib/postgresql/*/main; do
             [ "$(find "$data".before-restore-* -maxdepth 0 -not -empty | wc -l)" = 2 ]; done'
     done
