@@ -36,7 +36,7 @@ trade_after_restore() {
     wait_for 300 "a process or a replica is missing after the restore" redundant
 }
 
-first_restore() {
+checked_restore() {
     local before
     back_up
     trade 10.77.0.1 10.77.0.3
@@ -49,7 +49,15 @@ first_restore() {
     run operator "! $site/restore $backup-missing --yes"
     printed 'Nothing was changed'
     [ "$(majority)" = "$before" ] || fail "a restore that was only checked, or refused, has stopped something"
+    step "a restore that is only checked, or refused, stops nothing"
+}
+
+first_restore() {
+    back_up
+    trade 10.77.0.1 10.77.0.3
+    wait_for 60 "the ledger does not have the trade" has_trades $((trades + 1))
     run operator "$site/restore $backup --yes"
+    printed '^  Trades: 1$'
     answers host1 64 'SHOW max_locks_per_transaction' || fail "the restored server runs with the recovery's settings"
     trade_after_restore
     step "nodes and database are restored, and customers trade"
