@@ -305,6 +305,12 @@ public final class PreflightCommand extends ClusterCommand
             // the gateway's own database role.
             check.expect(folder.resolve("api-master-old.secret"));
             check.expect(folder.resolve("gateway.password"));
+            check.expect(folder.resolve("webhooks.secret"));
+        }
+        if (parts.contains(Part.BACKUPS)) {
+            // Without its key, no backup can be restored.
+            check.expect(folder.resolve("backup.key"));
+            check.expect(folder.resolve("backup.password"));
         }
         final TlsFiles files = tls.files(data);
         if (parts.contains(Part.GATEWAY) && files.isPresent()) {
