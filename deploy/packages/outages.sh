@@ -20,7 +20,7 @@ prepare_receiver() {
     ip address add 3ffe::9/64 dev lan nodad
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -noenc -subj /CN=hooks.test \
         -addext subjectAltName=DNS:hooks.test -keyout "$folder/hooks.key" -out "$folder/hooks.pem" 2>>"$folder/log"
-    on operator cat /root/root.pem >"$folder/root.pem"
+    on operator cat /srv/pebble-root.pem >"$folder/root.pem"
     for name in hooks root; do
         keytool -importcert -noprompt -alias $name -file "$folder/$name.pem" -keystore "$folder/authorities.p12" \
             -storepass public 2>>"$folder/log"

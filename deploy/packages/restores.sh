@@ -108,7 +108,7 @@ restore_postgres() {
 replace_pebble() {
     local sender
     start_pebble
-    on operator cat /root/root.pem >"$folder/root.pem"
+    on operator cat /srv/pebble-root.pem >"$folder/root.pem"
     keytool -importcert -noprompt -alias new-root -file "$folder/root.pem" -keystore "$folder/authorities.p12" \
         -storepass public 2>>"$folder/log"
     for sender in sender1 sender2; do
@@ -124,7 +124,7 @@ new_operator() {
     ! grep --quiet 'the only backups' "$folder/output" || fail "provision warns although there is an off-site copy"
     back_up
     run operator "systemctl stop exchange@backups; mv $repository /srv/off-site"
-    on operator sh -c "tar -c /root/.ssh/id_* /srv/off-site $site/exchange.yml $site/secrets $site/*.deb" \
+    on operator sh -c "tar -c ~/.ssh/id_* /srv/off-site $site/exchange.yml $site/secrets $site/*.deb" \
         >"$folder/offline.tar" 2>>"$folder/log"
     power_off operator
     rm -rf "$folder/operator"
@@ -136,7 +136,7 @@ new_operator() {
     run operator "apt-get install --no-upgrade restic
         restic -r /srv/off-site -p $site/secrets/backups/backup.password restore latest --target /restored --tag exchange"
     provision
-    trust /root/root.pem
+    trust /srv/pebble-root.pem
     wait_for 300 "the gate or another process is missing" redundant
     wait_for 60 "Prometheus does not reach every process" monitored 17
     trade 10.77.0.1 10.77.0.3
