@@ -65,9 +65,9 @@ class BlockingLink(Link):
         try:
             # Later versions of websockets connect only as a context manager; disconnect() closes the socket.
             self._socket = ExitStack().enter_context(sync_client.connect(self._url, sock=tcp, **self._options))
-        except ValueError as cause:
-            # This is how websockets reports a redirect, which it cannot follow on a socket that it was given.
-            raise ConnectionError(str(cause)) from cause
+        except ValueError:
+            # This is how websockets reports a redirect, which it can follow only on a socket of its own.
+            self._socket = ExitStack().enter_context(sync_client.connect(self._url, **self._options))
         self._process = os.getpid()
 
     async def send(self, text: str) -> None:
