@@ -23,12 +23,14 @@ import org.junit.jupiter.api.Test;
 class BitcoinPayoutTest extends NetworkHarness {
     private static final String FIRST = TestNetwork.bitcoinAddress(2);
     private static final String SECOND = TestNetwork.bitcoinAddress(4);
+    private static final String THIRD = TestNetwork.bitcoinAddress(5);
     private static final String COLD = TestNetwork.bitcoinAddress(3);
 
     /** An address of witness version 2, which has no meaning yet. */
     private static final String FUTURE = "bcrt1zw508d6qejxtdg4y5r3zarvaryv2wuatf";
 
     private static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+    private static final String HELD = "SELECT string_agg(item, ' ' ORDER BY held_id) FROM held_items_open";
     private static final long SMALL_COIN = 1_000_000;
 
     private final SyntheticBitcoin chain = new SyntheticBitcoin();
@@ -73,20 +75,51 @@ class BitcoinPayoutTest extends NetworkHarness {
     }
 
     @Test
-    void shouldPayOthersBesideAddressesOfAFutureTypeThatTheNodeRefuses() throws Exception {
+    void shouldPayTheRestOfABatchThatIsRefusedForSomeRecipients() throws Exception {
         chain.refusePaymentsTo(FUTURE);
-        fund(ONE, ONE + 1, ONE + 2);
-        withdraw(BTC, ONE / 10, FUTURE);
-        withdraw(BTC, ONE / 10, FIRST);
-        mineUntil("1 2");
-        assertThat(chain.received(FIRST)).isEqualTo(ONE / 10);
+        chain.refusePaymentsTo(FIRST);
+        fund(ONE);
+        for (final String recipient : List.of(FUTURE, SECOND, FIRST, THIRD, SECOND)) {
+            withdraw(BTC, ONE / 10, recipient);
+        }
+        runUntil(chain::poolSize, 1);
+        assertThat(text(STATES)).as("while the refused version can be mined").isEqualTo("1 1 1 1 1");
 
-        // A second such withdrawal locks no further coin.
-        final long second = withdraw(BTC, ONE / 10, FUTURE);
+        restart();
+        mineUntil("3 2 3 2 2");
+
+        assertThat(chain.received(SECOND)).isEqualTo(ONE / 5);
+        assertThat(chain.received(THIRD)).isEqualTo(ONE / 10);
+        assertThat(text(HELD)).isNull();
+        assertReconciled();
+    }
+
+    @Test
+    void shouldHoldOnlyTheRefusedWithdrawalWhileTheVaultCannotCancel() throws Exception {
+        vault.canCancel(false);
+        chain.refusePaymentsTo(FIRST);
+        fund(ONE);
         withdraw(BTC, ONE / 10, SECOND);
-        mineUntil("1 2 1 2");
-        assertThat(text("SELECT count(*) FROM network_payouts WHERE withdrawal_id = " + second))
-                .isEqualTo("0");
+        final long refused = withdraw(BTC, ONE / 5, FIRST);
+        runUntilItSays("there is no such action");
+        assertThat(text(HELD)).isEqualTo(Long.toString(refused));
+
+        vault.canCancel(true);
+        mineUntil("2 3");
+        assertThat(chain.received(SECOND)).isEqualTo(ONE / 10);
+    }
+
+    /** The refund costs the customer nothing, but the vault has counted the amount against its hourly limit of 10. */
+    @Test
+    void shouldNotLetARefusedWithdrawalUseUpTheHourlyLimitAgain() throws Exception {
+        chain.refusePaymentsTo(FIRST);
+        fund(10 * ONE);
+        withdraw(BTC, 2 * ONE, FIRST);
+        withdraw(BTC, ONE / 10, SECOND);
+        mineUntil("3 2");
+
+        withdraw(BTC, 2 * ONE, FIRST);
+        runUntil("SELECT reason FROM held_items_open", "earlier withdrawals have failed on the network");
     }
 
     @Test
@@ -107,18 +140,39 @@ class BitcoinPayoutTest extends NetworkHarness {
     }
 
     @Test
-    void shouldPayTheRestOfARefusedBatchOnceOperatorsRejectAWithdrawal() throws Exception {
+    void shouldBlameNoRecipientIfTheNodeWordsAllRefusalsAlike() throws Exception {
+        chain.hideReasons();
         chain.refusePaymentsTo(FIRST);
         fund(ONE);
         final long refused = withdraw(BTC, ONE / 10, FIRST);
-        withdraw(BTC, ONE / 5, SECOND);
-        runUntil("SELECT count(*) FROM held_items_open", "2");
-        assertThat(text("SELECT item FROM held_items_open ORDER BY held_id LIMIT 1"))
-                .isEqualTo("" + refused);
+        final long honest = withdraw(BTC, ONE / 5, SECOND);
+        runUntil(HELD, refused + " " + honest);
         decideHeld("withdrawal", State.REJECTED, "ann", "ben");
         mineUntil("3 2");
         assertThat(chain.received(FIRST)).isZero();
         assertThat(chain.received(SECOND)).isEqualTo(ONE / 5);
+    }
+
+    /** The version that is mined omits the first withdrawal and pays the second. The newest one omits both. */
+    @Test
+    void shouldReportAsForgottenOnlyTheRefundedWithdrawalThatWasPaid() throws Exception {
+        final String omitting = "SELECT count(*) FROM network_transactions WHERE omits";
+        fund(ONE);
+        final long first = withdraw(BTC, ONE / 10, FIRST);
+        final long second = withdraw(BTC, ONE / 5, FIRST);
+        runUntil(chain::poolSize, 1);
+        endByHand(first);
+        runUntil(omitting, "1");
+        chain.refuseReplacements(true);
+        endByHand(second);
+        runUntil(omitting, "2");
+
+        chain.minePool();
+        runUntil("SELECT count(*) FROM network_transactions WHERE closed_at IS NULL", "0");
+
+        assertThat(chain.received(FIRST)).isEqualTo(ONE / 5);
+        assertThat(text("SELECT string_agg(withdrawal_id::text, ' ') FROM network_forgotten"))
+                .isEqualTo(Long.toString(second));
     }
 
     @Test

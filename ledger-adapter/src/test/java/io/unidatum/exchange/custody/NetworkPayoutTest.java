@@ -192,6 +192,23 @@ class NetworkPayoutTest extends PayingHarness {
         assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(30));
     }
 
+    /** After a reorganisation the payment could still be mined, although its withdrawal is refunded. */
+    @Test
+    void shouldWatchAnOvertakenPaymentUntilTheOtherTransactionIsConfirmed() throws Exception {
+        final String open = "SELECT count(*) FROM network_transactions WHERE closed_at IS NULL";
+        anvil.call("evm_setAutomine", false);
+        final long id = withdraw(ETH, ONE, OUTSIDE);
+        runUntil(SENT, "1");
+        anvil.call("anvil_dropAllTransactions");
+        anvil.call("anvil_setNonce", wallets.get(0), "0x1");
+        anvil.mine(1);
+        endByHand(id);
+
+        runUntilItSays("its nonce or a coin of it is used");
+        assertThat(text(open)).isEqualTo("1");
+        mineUntil(open, "0");
+    }
+
     @Test
     void shouldFillNoncesThatANodeHasMadeItSkip() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {

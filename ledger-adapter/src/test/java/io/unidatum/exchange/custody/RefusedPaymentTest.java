@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests payments that pass their simulation, but that the chain refuses on submission. */
 class RefusedPaymentTest extends PayingHarness {
@@ -23,6 +25,7 @@ class RefusedPaymentTest extends PayingHarness {
 
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private volatile String filter = FILTERED.substring(2);
+    private volatile boolean haveFeesRisen;
     private FaultyNode node;
     private PayoutViews views;
 
@@ -104,8 +107,9 @@ class RefusedPaymentTest extends PayingHarness {
         assertReconciled();
     }
 
-    @Test
-    void shouldRefundNobodyIfTheChainRefusesEverythingForAWhile() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefundNobodyIfTheChainRefusesEverythingForAWhile(final boolean doFeesRise) throws Exception {
         filter = EVERYTHING;
         for (int i = 0; i < 3; i++) {
             withdraw(ETH, ONE, OUTSIDE);
@@ -116,6 +120,7 @@ class RefusedPaymentTest extends PayingHarness {
         runUntil(() -> refused.stream().anyMatch(transaction -> transaction.contains(wallet)), true);
 
         filter = null;
+        haveFeesRisen = doFeesRise;
         mineUntil("SELECT count(*) FROM withdrawals WHERE state = 1", "0");
 
         assertThat(text(STATES)).isEqualTo("2 2 2");
@@ -151,6 +156,9 @@ class RefusedPaymentTest extends PayingHarness {
                 && parameters[0].toString().contains(forbidden)) {
             refused.add(parameters[0].toString());
             return Responder.error(Responder.SERVER_ERROR, "the recipient is not allowed on this chain");
+        }
+        if ("eth_sendRawTransaction".equals(method) && haveFeesRisen && refused.contains(parameters[0].toString())) {
+            return Responder.error(Responder.SERVER_ERROR, "transaction underpriced");
         }
         return anvil.response(method, parameters);
     }

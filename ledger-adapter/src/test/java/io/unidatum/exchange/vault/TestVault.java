@@ -1,5 +1,6 @@
 package io.unidatum.exchange.vault;
 
+import com.sun.net.httpserver.HttpExchange;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
@@ -8,6 +9,7 @@ import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +27,14 @@ public final class TestVault implements AutoCloseable {
     private final StatusServer server;
     private SignedFile file;
     private volatile VaultEndpoint endpoint;
+    private volatile boolean canCancel = true;
 
     public TestVault(final MasterSeed seed, final NetworkSettings network, final Path signed) throws IOException {
         this.seed = seed;
         this.network = network;
         replace(signed, 1_000);
         server = StatusServer.launch("127.0.0.1", 0, "vault", () -> Diagnosis.UP);
-        server.handle(VaultEndpoint.PATH, request -> endpoint.handle(request));
+        server.handle(VaultEndpoint.PATH, this::handle);
     }
 
     /** Starts a new vault with the same seed, journal and address. A file that does not exist begins at that time. */
@@ -45,6 +48,11 @@ public final class TestVault implements AutoCloseable {
         final StatementSigner statements =
                 new StatementSigner(seed, List.of(network), totals, SystemEpochClock.INSTANCE);
         endpoint = new VaultEndpoint(vault, statements, SECRET, sequence -> true, null);
+    }
+
+    /** Sets whether the vault knows the action {@code cancel}, which those of earlier releases do not. */
+    public void canCancel(final boolean can) {
+        canCancel = can;
     }
 
     public URI url() {
@@ -64,5 +72,16 @@ public final class TestVault implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(server, file);
+    }
+
+    private void handle(final HttpExchange exchange) throws IOException {
+        if (canCancel || !exchange.getRequestURI().getPath().endsWith("/cancel")) {
+            endpoint.handle(exchange);
+            return;
+        }
+        exchange.getRequestBody().readAllBytes();
+        final byte[] body = "{\"message\":\"there is no such action\"}".getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(400, body.length);
+        exchange.getResponseBody().write(body);
     }
 }

@@ -22,7 +22,8 @@ import java.util.Set;
 
 /**
  * Generates a Bitcoin chain for a {@link ScriptedNode}. Its mempool takes transactions whose inputs are unspent and
- * cover their outputs, and replaces them for a higher fee. It checks no signatures. Thread safe.
+ * cover their outputs, and replaces them for a higher fee. As real nodes do, it checks signatures last, though only for
+ * their presence. Thread safe.
  */
 public final class SyntheticBitcoin implements ScriptedNode.Script {
     private static final HexFormat HEX = HexFormat.of();
@@ -36,11 +37,12 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
     private int prunedBelow;
     private long estimate;
     private boolean refusesReplacements;
+    private boolean hidesReasons;
     private int mostInputsOffered;
 
     private record Output(int height, String script, long units) {}
 
-    private record Transaction(String id, String raw, List<String> inputs, List<Output> outputs) {}
+    private record Transaction(String id, String raw, List<String> inputs, List<Output> outputs, boolean isSigned) {}
 
     /**
      * Adds a block whose only transaction pays outputs to an address, with a witness of the given size.
@@ -80,6 +82,11 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
     /** Refuses every transaction that pays the address, as a node does with an output that is not standard. */
     public synchronized void refusePaymentsTo(final String address) {
         refusedScripts.add(script(address));
+    }
+
+    /** Words the refusal of a recipient and that of a missing signature alike, as a provider's proxy may. */
+    public synchronized void hideReasons() {
+        hidesReasons = true;
     }
 
     public synchronized int poolSize() {
@@ -145,7 +152,7 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
     private String send(final Transaction transaction) {
         mostInputsOffered = Math.max(mostInputsOffered, transaction.inputs().size());
         if (transaction.outputs().stream().map(Output::script).anyMatch(refusedScripts::contains)) {
-            return error(REJECTED, "scriptpubkey");
+            return refusal("transaction " + transaction.id() + " is not standard");
         }
         if (!unspent.keySet().containsAll(transaction.inputs())) {
             return error(MISSING_INPUTS, "bad-txns-inputs-missingorspent");
@@ -161,9 +168,16 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
         if (!conflicts.isEmpty() && (refusesReplacements || fee(transaction) <= replacedFees)) {
             return error(REJECTED, "insufficient fee, rejecting replacement " + transaction.id());
         }
+        if (!transaction.isSigned()) {
+            return refusal("mandatory-script-verify-flag-failed (Witness program hash mismatch)");
+        }
         pool.values().removeAll(conflicts);
         pool.put(transaction.id(), transaction);
         return '"' + transaction.id() + '"';
+    }
+
+    private String refusal(final String reason) {
+        return error(REJECTED, hidesReasons ? "transaction rejected" : reason);
     }
 
     private String lookUp(final String id) {
@@ -178,9 +192,10 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
                 - transaction.outputs().stream().mapToLong(Output::units).sum();
     }
 
-    /** Parses a SegWit transaction of version 2 without a lock time. */
+    /** Parses a transaction of version 2 without a lock time. */
     private static Transaction parse(final String raw) {
-        final int body = 6;
+        final boolean isSigned = raw.startsWith("02000000" + "0001");
+        final int body = isSigned ? 6 : 4;
         final ByteBuffer buffer = ByteBuffer.wrap(HEX.parseHex(raw))
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .position(body);
@@ -195,7 +210,7 @@ public final class SyntheticBitcoin implements ScriptedNode.Script {
             outputs.add(new Output(0, HEX.formatHex(read(buffer, readCount(buffer))), units));
         }
         final byte[] hashed = HEX.parseHex("02000000" + raw.substring(2 * body, 2 * buffer.position()) + "00000000");
-        return new Transaction(reversed(Secp256k1.sha256(Secp256k1.sha256(hashed))), raw, inputs, outputs);
+        return new Transaction(reversed(Secp256k1.sha256(Secp256k1.sha256(hashed))), raw, inputs, outputs, isSigned);
     }
 
     private static int readCount(final ByteBuffer buffer) {
