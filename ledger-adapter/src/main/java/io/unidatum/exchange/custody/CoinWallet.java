@@ -6,8 +6,6 @@ import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Spent;
-import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
-import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
 import io.unidatum.exchange.network.bitcoin.FeeRates;
 import java.math.BigInteger;
@@ -46,7 +44,6 @@ final class CoinWallet implements Wallets {
     private final OpenPayments payments;
     private final DueWithdrawals due;
     private final BitcoinPayments node;
-    private final BitcoinChain chain;
     private final FreeCoins coins;
     private long nextMs;
 
@@ -61,7 +58,6 @@ final class CoinWallet implements Wallets {
         this.payments = payments;
         this.due = due;
         node = new BitcoinPayments(session.settings());
-        chain = BitcoinChain.of(session.settings().chain());
         coins = new FreeCoins(session, payments, node);
     }
 
@@ -70,7 +66,7 @@ final class CoinWallet implements Wallets {
         return BATCH;
     }
 
-    /** There is no limit on Bitcoin, because a recipient cannot make a payment fail. */
+    /** There is no limit on Bitcoin, because a recipient cannot make a payment fail in a block. */
     @Override
     public int maxInFlight() {
         return Integer.MAX_VALUE;
@@ -86,35 +82,15 @@ final class CoinWallet implements Wallets {
         if (!withdrawals.isEmpty() && nowMs >= nextMs) {
             nextMs = nowMs + session.context().batchMs;
             final long rate = feeRates().offer();
-            final Map<Boolean, List<Due>> byType = withdrawals.stream()
-                    .sorted(Comparator.comparing(Due::units))
-                    .collect(Collectors.partitioningBy(withdrawal -> isOfFutureType(withdrawal.address())));
             // Withdrawals that the vault refused before go last, so that they do not take coins that the others need.
-            final Map<Boolean, List<Due>> byRefusal =
-                    byType.get(false).stream().collect(Collectors.partitioningBy(Due::wasRefused));
+            final Map<Boolean, List<Due>> byRefusal = withdrawals.stream()
+                    .sorted(Comparator.comparing(Due::units))
+                    .collect(Collectors.partitioningBy(Due::wasRefused));
             payTogether(byRefusal.get(false), rate, head, nowMs);
             payTogether(byRefusal.get(true), rate, head, nowMs);
-            payToFutureTypes(byType.get(true), rate, head, nowMs);
         }
         // Any remaining withdrawals wait for the next batch.
         return 0;
-    }
-
-    /**
-     * Some nodes refuse a whole transaction for one address of a future type. Such withdrawals therefore share no
-     * payment with others, and only one such payment locks coins at a time.
-     */
-    private void payToFutureTypes(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
-            throws SQLException, NodeException {
-        if (payments.unmined().stream()
-                .flatMap(payment -> payment.outputs().stream())
-                .noneMatch(output -> isOfFutureType(output.address()))) {
-            payTogether(withdrawals, rate, head, nowMs);
-            return;
-        }
-        for (final Due withdrawal : withdrawals) {
-            due.waits(withdrawal, WaitReason.NETWORK, "another payment to a future type of address is open", nowMs);
-        }
     }
 
     private void payTogether(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
@@ -168,9 +144,14 @@ final class CoinWallet implements Wallets {
         return units;
     }
 
+    @Override
+    public Set<String> refusedRecipients(final Payment payment) throws NodeException {
+        return new RefusedRecipients(session, payment, payments.broadcastError(payment)).find();
+    }
+
     /** Refused payments block another withdrawal only if the coins that they lock would cover it. */
     @Override
-    public boolean isInTheWay(final Payment payment, final Payment.Output output) {
+    public boolean isInTheWay(final Payment payment) {
         final long locked = payments.unmined().stream()
                 .filter(payments::isRefused)
                 .mapToLong(refused -> CoinSelection.sum(refused.coins()))
@@ -193,7 +174,8 @@ final class CoinWallet implements Wallets {
         if (cause == Cause.REJECTED && !mayBeTooCheap(payment, rates)) {
             return null;
         }
-        final long rate = Math.max(rates.offer(), before + before / 4 + 1);
+        // A refused version need not be outbid, beyond the small increase that the vault always makes.
+        final long rate = Math.max(rates.offer(), payments.isRefused(payment) ? before : before + before / 4 + 1);
         final String blocker = payments.replace(payment, coins.request(rate));
         if (blocker == null) {
             return null;
@@ -248,10 +230,6 @@ final class CoinWallet implements Wallets {
                     rates.offer());
         }
         return rates;
-    }
-
-    private boolean isOfFutureType(final String address) {
-        return BitcoinAddress.isOfFutureType(address, chain);
     }
 
     private long feeLimit() {

@@ -282,9 +282,7 @@ final class DueWithdrawals {
         final boolean wasRefused = WaitReason.SIGNATURE.text().equals(row.waitReason());
         final Due due =
                 new Due(row.id(), row.account(), asset, units, recipient, wasRefused, row.is(HeldItem.State.HELD));
-        if (!settings.isBitcoin()
-                && !row.is(HeldItem.State.RELEASED)
-                && FailedPayouts.areTooMany(session, row.account(), asset)) {
+        if (!row.is(HeldItem.State.RELEASED) && FailedPayouts.areTooMany(session, row.account(), asset)) {
             hold(
                     due,
                     "earlier withdrawals have failed on the network",

@@ -111,7 +111,7 @@ final class HotWallets implements Wallets {
     }
 
     @Override
-    public boolean isInTheWay(final Payment payment, final Payment.Output output) {
+    public boolean isInTheWay(final Payment payment) {
         return states.isInTheWay(payment);
     }
 

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
  * is replaced if its price or its outputs have to change. Not thread safe.
  *
  * <p>A withdrawal that the network refuses is held. It is left out of the next version if operators reject it, or if it
- * is in the way of other work. Nothing is refunded here: any version may still be mined, and {@link PaymentFinalizer}
- * acts on the one that is.
+ * is in the way of other work, such as the rest of its batch. Nothing is refunded here: any version may still be mined,
+ * and {@link PaymentFinalizer} acts on the one that is.
  */
 final class PaymentDelivery {
     private static final String REJECTED = """
@@ -109,17 +109,15 @@ final class PaymentDelivery {
             return wallets.raise(leavingOut(payment, output -> false), Cause.CANCELLED, head);
         }
         payments.post(payment);
-        if (payments.isRefused(payment)) {
-            hold(payment);
-            final Predicate<Output> givesWay = output -> !output.leftOut()
-                    && (output.withdrawal() == null
-                            ? output.units().signum() > 0
-                            : wallets.isInTheWay(payment, output));
-            if (payment.outputs().stream().anyMatch(givesWay)) {
-                return wallets.raise(leavingOut(payment, givesWay.or(this::isUnwanted)), Cause.CANCELLED, head);
+        final Outcome outcome = payments.broadcast(payment);
+        if (outcome == Outcome.REFUSED && payments.isRefused(payment)) {
+            final Set<String> culprits = wallets.refusedRecipients(payment);
+            final Predicate<Output> isAtFault = output -> culprits.isEmpty() || culprits.contains(output.address());
+            hold(payment, isAtFault);
+            if (!culprits.isEmpty() || mustGiveWay(payment)) {
+                return wallets.raise(leavingOut(payment, isAtFault.or(this::isUnwanted)), Cause.CANCELLED, head);
             }
         }
-        final Outcome outcome = payments.broadcast(payment);
         final boolean isOverdue = outcome != Outcome.REFUSED
                 && System.currentTimeMillis() - payment.signedMs()
                         >= TimeUnit.SECONDS.toMillis(session.settings().replaceAfterS());
@@ -145,6 +143,13 @@ final class PaymentDelivery {
         return payments.broadcast(payment) != Outcome.TAKEN
                 && payment.outputs().stream().anyMatch(Output::leftOut)
                 && payment.outputs().stream().allMatch(this::isOwed);
+    }
+
+    /** Whether to empty a refused payment. A transfer between own addresses is not worth a blocked wallet. */
+    private boolean mustGiveWay(final Payment payment) {
+        final boolean paysAnything = payment.outputs().stream()
+                .anyMatch(output -> !output.leftOut() && output.units().signum() > 0);
+        return paysAnything && (payment.withdrawals().isEmpty() || wallets.isInTheWay(payment));
     }
 
     private boolean isOwed(final Output output) {
@@ -188,10 +193,10 @@ final class PaymentDelivery {
     }
 
     /** Holds a refused payment's withdrawals. If operators released one, the last broadcast was its new attempt. */
-    private void hold(final Payment payment) throws SQLException {
+    private void hold(final Payment payment, final Predicate<Output> isAtFault) throws SQLException {
         final String detail = OpenPayments.name(payment) + ": " + payments.broadcastError(payment);
         final List<Output> owed =
-                payment.outputs().stream().filter(this::isOwed).toList();
+                payment.outputs().stream().filter(isAtFault.and(this::isOwed)).toList();
         if (owed.isEmpty()) {
             return;
         }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.network.Payment;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Makes payments on one type of network. Not thread safe. */
 interface Wallets {
@@ -54,10 +55,13 @@ interface Wallets {
      */
     String raise(Payment payment, Cause cause, Head head) throws SQLException, NodeException;
 
-    /** Whether a refused payment must leave out a withdrawal, because other work cannot pass it. */
-    default boolean isInTheWay(final Payment payment, final Payment.Output output) {
-        return false;
+    /** Returns the recipients for whose sake the nodes refuse to pay a batch's others; none if they are not known. */
+    default Set<String> refusedRecipients(final Payment payment) throws NodeException {
+        return Set.of();
     }
+
+    /** Whether a refused payment must leave out its withdrawals, because other work cannot pass it. */
+    boolean isInTheWay(Payment payment);
 
     /** Whether a transfer between the exchange's own addresses goes to one that provably cannot send it on. */
     default boolean isMisdirected(final Payment payment, final Head head) throws NodeException {

@@ -62,6 +62,7 @@ public record RpcError(int code, String message, String data) implements Seriali
             "orphan transaction");
     private static final Pattern UNFUNDED = anyOf("insufficient ?funds", "upfront cost exceeds");
 
+    private static final Pattern BAD_SIGNATURE = anyOf("script-verify-flag", "failed to validate input");
     private static final Pattern NOT_SERVED =
             anyOf("pruned", "historical state", "fee estimation disabled", "not enough blocks have been observed");
     private static final Pattern INTERNAL_ERROR = anyOf("internal (server )?error");
@@ -94,7 +95,7 @@ public record RpcError(int code, String message, String data) implements Seriali
                 || BROADCASTS.contains(method) && rejection().isPresent()) {
             return Optional.of(ReplyClass.DEFINITE);
         }
-        if (code == NO_SUCH_METHOD || isSizeLimit() || says(NOT_SERVED)) {
+        if (code == NO_SUCH_METHOD || isSizeLimit() || says(NOT_SERVED) || says(BAD_SIGNATURE)) {
             return Optional.of(ReplyClass.PERMANENT);
         }
         // A filter may hide behind an internal error, and a transaction that it rejects must not be resent for ever.

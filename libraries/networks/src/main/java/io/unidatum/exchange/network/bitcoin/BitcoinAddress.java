@@ -29,12 +29,6 @@ public final class BitcoinAddress {
         return Bech32.encode(chain.prefix(), new Bech32.Program(0, Secp256k1.hash160(compressedKey)));
     }
 
-    /** Whether an address is a witness program that has no meaning yet: neither of version 0, nor Taproot. */
-    public static boolean isOfFutureType(final String address, final BitcoinChain chain) {
-        final Bech32.Program program = Bech32.decode(chain.prefix(), address);
-        return program != null && (program.version() > 1 || program.version() == 1 && program.bytes().length != 32);
-    }
-
     /** The address of an output; empty if it has none. */
     static Optional<String> ofScript(final byte[] script, final BitcoinChain chain) {
         final String hex = HexFormat.of().formatHex(script);

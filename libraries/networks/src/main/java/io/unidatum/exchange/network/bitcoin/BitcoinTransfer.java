@@ -81,7 +81,8 @@ public final class BitcoinTransfer {
     }
 
     /** Serializes a transaction without signatures, which is also the form that its id is computed from. */
-    static byte[] withoutWitness(final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
+    public static byte[] withoutWitness(
+            final List<Input> inputs, final List<Output> outputs, final BitcoinChain chain) {
         return joined(List.of(number(VERSION), body(inputs, outputs, chain), number(0)));
     }
 
