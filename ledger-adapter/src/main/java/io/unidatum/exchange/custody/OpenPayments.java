@@ -319,13 +319,13 @@ final class OpenPayments {
         post(payment, versions.newest(payment));
     }
 
-    /** Broadcasts the newest version that leaves nothing out, and returns whether a node has taken it. */
-    boolean postComplete(final Payment payment) throws SQLException {
+    /** Broadcasts the newest version that leaves nothing out. It counts as refused if none is stored. */
+    Broadcast.Outcome postComplete(final Payment payment) throws SQLException {
         final Optional<Version> complete = payment.ids().stream()
                 .flatMap(id -> versions.find(id).stream())
                 .filter(version -> !version.omits())
                 .reduce((older, newer) -> newer);
-        return complete.isPresent() && post(payment, complete.get());
+        return complete.isPresent() ? post(payment, complete.get()) : Broadcast.Outcome.REFUSED;
     }
 
     /** Broadcasts a version that pays at least what the one with this id does. */
@@ -364,14 +364,14 @@ final class OpenPayments {
                 broadcastError(payment) == null);
     }
 
-    private boolean post(final Payment payment, final Version version) throws SQLException {
-        final boolean isTaken = versions.post(version);
-        if (isTaken) {
+    private Broadcast.Outcome post(final Payment payment, final Version version) throws SQLException {
+        final Broadcast.Outcome outcome = versions.post(version);
+        if (outcome == Broadcast.Outcome.TAKEN) {
             onTaken(payment, version.id());
         } else {
             takenIds.remove(payment.number());
         }
-        return isTaken;
+        return outcome;
     }
 
     /**

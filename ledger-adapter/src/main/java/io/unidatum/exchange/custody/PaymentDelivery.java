@@ -4,13 +4,16 @@ import io.unidatum.exchange.custody.Wallets.Cause;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.Broadcast.Outcome;
+import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Output;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +37,10 @@ final class PaymentDelivery {
     private final PaymentFinalizer ends;
     private final Wallets wallets;
     private final ItemFailures failures;
+
+    /** The height at which each payment was first found overtaken, by number. A new session merely waits longer. */
+    private final Map<Long, Long> overtakenAt = new HashMap<>();
+
     private Set<Long> rejected = Set.of();
 
     PaymentDelivery(
@@ -51,6 +58,7 @@ final class PaymentDelivery {
     /** Runs one round. */
     void doWork(final Head head) throws SQLException, NodeException {
         final List<Payment> unmined = payments.unmined();
+        overtakenAt.keySet().retainAll(unmined.stream().map(Payment::number).toList());
         final String[] ids = unmined.stream()
                 .flatMap(payment -> payment.withdrawals().stream())
                 .map(withdrawal -> Long.toString(withdrawal.id()))
@@ -66,6 +74,7 @@ final class PaymentDelivery {
             onOvertaken(payment, head);
             return;
         }
+        overtakenAt.remove(payment.number());
         final Optional<String> booked = ends.bookedVersion(payment);
         String blocker = null;
         if (booked.isPresent()) {
@@ -84,8 +93,13 @@ final class PaymentDelivery {
         }
     }
 
+    /** Gives a payment up once the other transaction is confirmed. Until then, a reorg could let it be mined. */
     private void onOvertaken(final Payment payment, final Head head) throws SQLException, NodeException {
-        if (payment.withdrawals().stream().noneMatch(ends::isOpen)) {
+        final long height = overtakenAt.computeIfAbsent(payment.number(), number -> head.height());
+        final Confirmations confirmations =
+                session.settings().confirmations(session.settings().coin());
+        final boolean isConfirmed = confirmations.areMet(head, height, Long.MAX_VALUE);
+        if (isConfirmed && payment.withdrawals().stream().noneMatch(ends::isOpen)) {
             wallets.settle(payment, head);
             payments.close(payment);
         }
@@ -105,8 +119,14 @@ final class PaymentDelivery {
         if (isObsolete(payment, head)) {
             return wallets.raise(leavingOut(payment, this::isUnwanted), Cause.CANCELLED, head);
         }
-        if (mayBeRevived(payment) && payments.postComplete(payment)) {
-            return wallets.raise(leavingOut(payment, output -> false), Cause.CANCELLED, head);
+        if (mayBeRevived(payment)) {
+            final Outcome complete = payments.postComplete(payment);
+            if (complete == Outcome.TAKEN || complete == Outcome.UNDERPRICED) {
+                return wallets.raise(leavingOut(payment, output -> false), Cause.CANCELLED, head);
+            }
+            if (complete == Outcome.UNKNOWN) {
+                return "a node does not say whether it still refuses the payment";
+            }
         }
         payments.post(payment);
         final Outcome outcome = payments.broadcast(payment);
@@ -136,11 +156,11 @@ final class PaymentDelivery {
     }
 
     /**
-     * Whether withdrawals were left out only to let others pass, and no node has taken that version either. The nodes
-     * may then have refused everything for a while, which is no reason for a refund.
+     * Whether withdrawals were left out only to let others pass, and that version is refused too. The nodes may then
+     * have refused everything for a while, which is no reason for a refund.
      */
     private boolean mayBeRevived(final Payment payment) {
-        return payments.broadcast(payment) != Outcome.TAKEN
+        return payments.isRefused(payment)
                 && payment.outputs().stream().anyMatch(Output::leftOut)
                 && payment.outputs().stream().allMatch(this::isOwed);
     }

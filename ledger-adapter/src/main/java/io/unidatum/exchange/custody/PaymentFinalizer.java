@@ -7,6 +7,7 @@ import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.network.Block;
+import io.unidatum.exchange.network.Change;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
@@ -17,6 +18,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -95,9 +97,7 @@ final class PaymentFinalizer {
     Optional<String> bookedVersion(final Payment payment) {
         return payment.withdrawals().stream()
                 .map(withdrawal -> states.getOrDefault(key(withdrawal), Booked.NOT))
-                .filter(booked -> booked.state() == COMPLETED)
-                .flatMap(booked ->
-                        payment.ids().stream().filter(id -> id.endsWith(String.valueOf(booked.transaction()))))
+                .flatMap(booked -> payment.ids().stream().filter(booked::isCompletedBy))
                 .findFirst();
     }
 
@@ -206,22 +206,27 @@ final class PaymentFinalizer {
     }
 
     /**
-     * Whether a mined version paid an output. A Bitcoin batch may still pay the address of a withdrawal that it leaves
-     * out, for another withdrawal, so that one counts as paid only if the address has received more outputs than those.
+     * Whether a mined version paid an output. A Bitcoin batch can pay an address for one withdrawal and leave out
+     * another, so amounts are compared there. Of equal withdrawals, those that were still owed are the ones paid.
      */
-    private static boolean pays(final Block block, final String id, final Payment payment, final Output output) {
-        final long others = payment.outputs().stream()
-                .filter(other ->
-                        output.leftOut() && !other.leftOut() && other.address().equals(output.address()))
-                .count();
-        if (others == 0) {
+    private boolean pays(final Block block, final String id, final Payment payment, final Output output) {
+        if (payment.outputs().size() == 1) {
             return block.pays(id, output.address(), output.asset());
         }
-        final long received = block.changes().stream()
-                .filter(change ->
-                        change.transaction().equals(id) && change.address().equals(output.address()))
-                .count();
-        return received > others;
+        final Comparator<Output> endedLast = Comparator.comparing(other -> hasEndedOtherwise(other.withdrawal(), id));
+        final List<Output> equal = payment.outputs().stream()
+                .filter(other -> other.address().equals(output.address()))
+                .filter(other -> other.units().equals(output.units()))
+                .sorted(endedLast.thenComparing(Output::leftOut))
+                .toList();
+        final Change paid = new Change(id, output.address(), output.asset(), output.units(), false);
+        return Collections.frequency(block.changes(), paid) > equal.indexOf(output);
+    }
+
+    /** Whether a withdrawal is neither open, nor completed by the transaction. */
+    private boolean hasEndedOtherwise(final Payment.Withdrawal withdrawal, final String id) {
+        final Booked booked = states.getOrDefault(key(withdrawal), Booked.NOT);
+        return booked.state() != OPEN && !booked.isCompletedBy(id);
     }
 
     private int state(final Payment.Withdrawal withdrawal) {
@@ -246,5 +251,9 @@ final class PaymentFinalizer {
 
     private record Booked(int state, String transaction) {
         static final Booked NOT = new Booked(FORGOTTEN, null);
+
+        boolean isCompletedBy(final String id) {
+            return state == COMPLETED && id.endsWith(String.valueOf(transaction));
+        }
     }
 }

@@ -135,8 +135,8 @@ final class PaymentVersions {
         versions.put(newest.id(), new Version(newest.id(), newest.raw(), newest.omits(), UNSENT, refusals));
     }
 
-    /** Broadcasts a version, stores the result, and returns whether a node has taken it. */
-    boolean post(final Version version) throws SQLException {
+    /** Broadcasts a version, and stores the result. */
+    Outcome post(final Version version) throws SQLException {
         final Broadcast result = session.nodes().post(version.raw());
         final int refusals =
                 switch (result.outcome()) {
@@ -150,7 +150,7 @@ final class PaymentVersions {
             session.change(POSTED, result.outcome().name(), reason, refusals, version.id());
         }
         versions.put(version.id(), new Version(version.id(), version.raw(), version.omits(), result, refusals));
-        return result.isTaken();
+        return result.outcome();
     }
 
     /**
