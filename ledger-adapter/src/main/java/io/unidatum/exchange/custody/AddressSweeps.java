@@ -16,10 +16,8 @@ import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -29,18 +27,6 @@ import java.util.Set;
 final class AddressSweeps {
     /** The native coin is swept once an address's balance is at least this multiple of the sweep's maximum fee. */
     private static final BigInteger MIN_FEES = BigInteger.TEN;
-
-    /**
-     * The delay before a sweep is retried starts at one round and doubles after each failure, at most this many times.
-     * The longest delay is about five minutes.
-     */
-    private static final int MAX_DOUBLINGS = 5;
-
-    /**
-     * The maximum number of times that the retry delay doubles for sweeps that cost gas but moved nothing. The longest
-     * delay is about a day.
-     */
-    private static final int MAX_COSTLY_DOUBLINGS = 13;
 
     /** The maximum number of sweeps that wait for their confirmation, since each step looks all of them up. */
     private static final int MAX_OPEN = 2_000;
@@ -68,7 +54,6 @@ final class AddressSweeps {
     private final WalletStates wallets;
     private final EthereumPayments node;
     private final Fees fees;
-    private final Map<Unswept, Backoff> backoffs = new HashMap<>();
 
     /** The numbers of the mined sweeps whose addresses were checked. Checking one again after a restart is harmless. */
     private final Set<Long> followed = new HashSet<>();
@@ -113,7 +98,6 @@ final class AddressSweeps {
 
     void doWork(final Head head) throws SQLException, NodeException {
         if (!queue.isUnderWay()) {
-            backoffs.values().removeIf(backoff -> queue.round() - backoff.untilRound() > 1 << MAX_COSTLY_DOUBLINGS);
             for (final Payment sweep : open()) {
                 if (payments.mined(sweep).isPresent()) {
                     failures.attempt("following " + OpenPayments.name(sweep), () -> follow(sweep, head));
@@ -128,8 +112,8 @@ final class AddressSweeps {
             if (paused.contains(each.asset()) || isBusy(each.account())) {
                 continue;
             }
-            if (backoff(each).untilRound() > queue.round()) {
-                report(each, backoff(each).blocker());
+            if (each.attempts().isDelayed()) {
+                report(each, each.attempts().blocker());
             } else if (each.isNeeded() || open().size() < MAX_OPEN) {
                 failures.attempt(name(each.account(), each.asset()), () -> sweep(each, head));
             }
@@ -217,7 +201,7 @@ final class AddressSweeps {
         final PaymentRequest request = request(account, asset, head);
         final boolean hasLeft = request.units.compareTo(deposits.units()) < 0;
         if (request.units.signum() > 0) {
-            final String blocker = prepare(request, asset, backoff(deposits).sweeps(), head);
+            final String blocker = prepare(request, asset, deposits.attempts().sweeps(), head);
             if (blocker != null) {
                 backOff(deposits, blocker);
                 return;
@@ -228,7 +212,7 @@ final class AddressSweeps {
             if (blocker != null) {
                 backOff(deposits, blocker);
             } else if (!isBeingFunded(account)) {
-                backOffInCaseItFails(deposits);
+                queue.backOffInCaseItFails(deposits);
             }
         } else if (!hasLeft || !isEmpty(account, asset, BigInteger.ZERO, head) || !markSwept(account, asset, head)) {
             backOff(deposits, null);
@@ -262,25 +246,9 @@ final class AddressSweeps {
         return null;
     }
 
-    private Backoff backoff(final Unswept deposits) {
-        return backoffs.getOrDefault(deposits, Backoff.NONE);
-    }
-
-    private void backOff(final Unswept deposits, final String blocker) {
-        final Backoff last = backoff(deposits);
-        final long untilRound = queue.round() + (1L << Math.min(last.failures(), MAX_DOUBLINGS));
-        backoffs.put(deposits, new Backoff(last.failures() + 1, last.sweeps(), untilRound, blocker));
+    private void backOff(final Unswept deposits, final String blocker) throws SQLException {
+        queue.backOff(deposits, blocker);
         report(deposits, blocker);
-    }
-
-    /**
-     * Delays another sweep of the same deposits, which is needed only if this one costs gas and moves nothing. A new
-     * deposit is not delayed, because it changes the unswept amount, by which the back-off is keyed.
-     */
-    private void backOffInCaseItFails(final Unswept deposits) {
-        final int sweeps = backoff(deposits).sweeps();
-        final long untilRound = queue.round() + (1L << Math.min(sweeps, MAX_COSTLY_DOUBLINGS));
-        backoffs.put(deposits, new Backoff(0, sweeps + 1, untilRound, sweeps > 0 ? "the sweep did not move it" : null));
     }
 
     private void report(final Unswept deposits, final String blocker) {
@@ -396,8 +364,7 @@ final class AddressSweeps {
             return false;
         }
         session.change(SWEPT, head.height(), (long) account, asset.asset());
-        backoffs.keySet()
-                .removeIf(each -> each.account() == account && each.asset().equals(asset.asset()));
+        queue.endDelay(account, asset);
         return true;
     }
 
@@ -407,16 +374,5 @@ final class AddressSweeps {
                 .get(0);
         return node.balance(session.own().deposit(account), asset, head.height())
                 .subtract(stays.toBigInteger());
-    }
-
-    /**
-     * The back-off after attempts that moved nothing.
-     *
-     * @param failures the attempts since the last sweep that was sent.
-     * @param sweeps the sweeps that were sent.
-     * @param blocker null if there is nothing to report.
-     */
-    private record Backoff(int failures, int sweeps, long untilRound, String blocker) {
-        static final Backoff NONE = new Backoff(0, 0, 0, null);
     }
 }

@@ -71,6 +71,26 @@ class FrozenWalletTest extends SolvencyHarness {
         mineUntil(() -> token.balance(address(ALICE)), BigInteger.ZERO);
     }
 
+    /** The transfer from the frozen deposit address returns false, so each sweep is mined and costs gas. */
+    @Test
+    void shouldNotRepeatAFruitlessSweepSoonerAfterARestart() throws Exception {
+        restart("\"withdrawals\": false,");
+        token.mint(address(ALICE), dollars(500));
+        mineUntil("SELECT state FROM network_deposits", "credited");
+        token.failSilently(true);
+        token.freeze(address(ALICE), true);
+        restart("");
+        mineUntil("SELECT max(sweeps) FROM network_sweep_delays", "1");
+        execute("UPDATE network_sweep_delays SET retry_at = now() + interval '1 day'");
+
+        restart();
+        token.mint(address(BOB), dollars(500));
+        mineUntil(SWEPT, "1");
+
+        assertThat(text("SELECT count(DISTINCT payment) FROM network_transactions WHERE wallet = " + -ALICE))
+                .isEqualTo("1");
+    }
+
     private boolean mineUnlessATokenTransferWaits() throws Exception {
         final boolean isWaiting = anvil.call("txpool_content").toString().contains("0xa9059cbb");
         if (!isWaiting) {
