@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
+import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class DoubtfulTransactionTest extends EthereumHarness {
     private static final String SET_ASIDE =
             "SELECT coalesce(string_agg(array_to_string(transaction_ids, ' '), ' '), '') FROM network_doubts";
+    private static final String HELD =
+            "SELECT coalesce(string_agg(concat_ws(' ', account_id, asset, amount), ', '), '') FROM held_items_open";
     private static final String OF_ALICE = " FROM network_deposits WHERE account_id = " + ALICE;
 
     private FaultyNode node;
@@ -67,6 +70,46 @@ class DoubtfulTransactionTest extends EthereumHarness {
         runUntil(() -> watch.health().status(), HealthStatus.UP);
         assertThat(exchange.deposits()).isEqualTo(2);
         assertReconciled();
+    }
+
+    @Test
+    void shouldGiveOperatorsNoWorkForAStrangersTransactionThatNoNodeCanTrace() throws Exception {
+        node.imitate(Quirk.TRACE_TIMEOUTS);
+        restart("", node.url());
+        payByContract(OUTSIDE);
+        assertCreditsBob();
+        assertThat(text(SET_ASIDE)).isNotEmpty();
+
+        execute("UPDATE network_doubts SET seen_at = seen_at - interval '2 days'");
+        runUntil("SELECT dismissed_by IS NOT NULL FROM network_doubts", "t");
+        assertThat(text("SELECT last_value || ' ' || is_called FROM held_items_held_id_seq"))
+                .as("no item was ever held")
+                .isEqualTo("1 false");
+        runUntil(() -> watch.health().status(), HealthStatus.UP);
+    }
+
+    @Test
+    void shouldHoldOneItemForAnAddressThatHasMoreThanWasRecorded() throws Exception {
+        node.imitate(Quirk.TRACE_TIMEOUTS);
+        restart("", node.url());
+        payByContract(OUTSIDE);
+        payAliceByContract();
+        assertCreditsBob();
+        runUntil(HELD, ALICE + " ETH " + ONE);
+
+        execute("UPDATE network_doubts SET attempts = 1000");
+        decideHeld("block", State.RELEASED, "ann", "ben");
+        runUntil("SELECT max(attempts) < 1000 FROM network_doubts", "t");
+        decideHeld("block", State.REJECTED, "ann", "ben");
+        runUntil(() -> watch.health().status(), HealthStatus.UP);
+
+        // The rejection covers only what the operators were shown.
+        payAliceByContract();
+        runUntil(HELD, ALICE + " ETH " + 2 * ONE);
+        node.imitate();
+        anvil.mine(3);
+        runUntil(() -> balance(ALICE, ETH), 2 * ONE);
+        runUntil(HELD, "");
     }
 
     @Test

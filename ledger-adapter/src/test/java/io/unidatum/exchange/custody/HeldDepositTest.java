@@ -99,7 +99,7 @@ class HeldDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldReleaseWhatOnlyOneNodeTracedAndDismissItsBlock() throws Exception {
+    void shouldReleaseWhatOnlyOneNodeTraced() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             node.imitate(Quirk.TRACE_TIMEOUTS);
             restart("", anvil.url(), node.url());
@@ -109,13 +109,8 @@ class HeldDepositTest extends EthereumHarness {
             decideHeld("deposit", State.RELEASED, "ann", "ben");
             confirmUntil(ALICE, "credited 1");
 
-            runUntil("SELECT kind FROM held_items_open", "block");
-            execute("UPDATE network_doubts SET attempts = 1000");
-            decideHeld("block", State.RELEASED, "ann", "ben");
-            runUntil("SELECT attempts < 1000 FROM network_doubts", "t");
-            decideHeld("block", State.REJECTED, "ann", "ben");
-            runUntil("SELECT dismissed_by FROM network_doubts", "ann, ben");
             runUntil(() -> watch.health().status(), HealthStatus.UP);
+            assertThat(text("SELECT count(*) FROM held_items_open")).isEqualTo("0");
         }
     }
 

@@ -224,7 +224,7 @@ class NetworkDepositTest extends EthereumHarness {
             anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address(ALICE).substring(2) + "5af1");
             anvil.mine(3);
             runUntil(() -> balance(ALICE, ETH), ONE);
-            runUntilItSays("in block 1 is set aside");
+            assertThat(text("SELECT block_height FROM network_doubts")).isEqualTo("1");
         }
     }
 
