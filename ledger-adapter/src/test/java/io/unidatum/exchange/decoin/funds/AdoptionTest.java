@@ -155,6 +155,27 @@ class AdoptionTest {
     }
 
     @Test
+    void shouldRestoreAReleasedDepositThatTheNodeNeverShows() throws Exception {
+        start(CustodyMode.POOLED);
+        final String address = harness.depositAddress(FIRST + 2);
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.backUpRecords();
+        harness.payInMilliseconds(address, 5 * DEC);
+        harness.release(harness.awaitHeld(5 * DEC));
+        harness.runUntil("swept", () -> harness.balance(address) == 0 && harness.isAtRest());
+        harness.crash();
+        harness.restoreRecords();
+
+        start(CustodyMode.POOLED);
+        awaitStop("older than the chain");
+        harness.resume("ADOPT");
+        harness.runUntil("at rest", harness::isAtRest);
+
+        assertThat(harness.ledger(FIRST + 2)).isEqualTo(5 * DEC);
+        harness.assertChainEqualsLedger();
+    }
+
+    @Test
     void shouldBuildTheRecordsFromNothingButTheChain() throws Exception {
         start(CustodyMode.POOLED);
         final String deposit = harness.depositAddress(FIRST + 2);

@@ -13,6 +13,8 @@ import io.unidatum.exchange.decoin.recovery.Adoption;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.held.HeldDecisions;
+import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import java.io.IOException;
 import java.net.URI;
@@ -173,6 +175,21 @@ final class FundsHarness extends ChainHarness {
                 throw new IllegalStateException(ex);
             }
         });
+    }
+
+    /** Steps the agent until the only held item is one of this amount, and returns its number. */
+    long awaitHeld(final long amount) {
+        final List<String> expected = List.of(Long.toString(amount));
+        runUntil("held", () -> expected.equals(column("SELECT amount FROM held_items_open")));
+        return number("SELECT held_id FROM held_items_open");
+    }
+
+    /** Has two operators release a held item. */
+    void release(final long held) throws SQLException {
+        try (Connection connection = dataSource().getConnection()) {
+            HeldDecisions.decide(connection, held, HeldItem.State.RELEASED, "ann", "");
+            HeldDecisions.decide(connection, held, HeldItem.State.RELEASED, "ben", "");
+        }
     }
 
     /** Backs up settlement's tables. */

@@ -97,13 +97,23 @@ class UnservedBlockTest {
     }
 
     @Test
-    void shouldNameTheAccountOfADepositThatTheNodeNeverShows() throws Exception {
+    void shouldHoldWhatTheNodeNeverShowsAsOneDepositAndCreditItOnRelease() throws Exception {
         harness.payInMilliseconds(deposits, 5 * DEC);
-        harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 1);
+        harness.awaitHeld(5 * DEC);
+        harness.pay(deposits, DEC);
+        harness.runUntil("the served deposit is credited", () -> harness.ledger(FIRST + 1) == DEC);
 
-        assertThat(harness.text("SELECT account_id || ' ' || amount FROM held_items_open"))
-                .isEqualTo(FIRST + 1 + " " + 5 * DEC);
-        assertThat(exchange.deposits()).isZero();
+        harness.node().faults().mining(false);
+        harness.pay(deposits, 2 * DEC);
+        harness.payInMilliseconds(harness.outsider(), 1);
+        harness.node().faults().mining(true);
+        final long held = harness.awaitHeld(7 * DEC);
+        assertThat(exchange.deposits()).isOne();
+
+        harness.release(held);
+        harness.runUntil("swept", () -> harness.balance(deposits) == 0 && harness.isAtRest());
+        assertThat(harness.ledger(FIRST + 1)).isEqualTo(8 * DEC);
+        harness.assertChainEqualsLedger();
     }
 
     private void hideHistory(final String address) {
