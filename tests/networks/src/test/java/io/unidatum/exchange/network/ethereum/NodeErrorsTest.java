@@ -57,6 +57,7 @@ class NodeErrorsTest {
     @CsvSource({
         "header not found, PASSING, 4",
         "missing trie node, PASSING, 4",
+        "Initial sync is still in progress, PASSING, 4",
         "historical state is not available, PERMANENT, 1",
         "insufficient funds, PERMANENT, 4"
     })
@@ -75,6 +76,8 @@ class NodeErrorsTest {
         "-32000, execution reverted, ''",
         "-32000, invalid opcode: INVALID, ''",
         "-32603, EVM error InvalidFEOpcode, ''",
+        "-32000, gas uint64 overflow, ''",
+        "-32000, Transaction processing could not be completed due to an exception: INVALID_OPERATION, ''",
         "-32015, VM execution error., Reverted 0x"
     })
     void shouldTakeAFailedExecutionForAFreeze(final int code, final String message, final String data)
@@ -116,10 +119,19 @@ class NodeErrorsTest {
         "replacement transaction underpriced, UNDERPRICED",
         "max fee per gas less than block base fee, UNDERPRICED",
         "mempool min fee not met, UNDERPRICED",
+        "Gas price below current base fee, UNDERPRICED",
+        "Intrinsic gas exceeds gas limit, UNDERPRICED",
+        "transaction 1f has been rejected by the rate limiter due to low fees, UNDERPRICED",
         "nonce too low, CONFLICTING",
+        "output 1f:0 either does not exist or has already been spent, CONFLICTING",
         "bad-txns-inputs-missingorspent, CONFLICTING",
         "insufficient funds for gas * price + value, UNFUNDED",
+        "Upfront gas cost exceeds account balance, UNFUNDED",
         "already known, UNKNOWN",
+        "account limit exceeded, UNKNOWN",
+        "Transaction nonce is too distant from current sender nonce, UNKNOWN",
+        "too many potential replacements, UNKNOWN",
+        "too-large-cluster, UNKNOWN",
         "txpool is full, UNKNOWN",
         "header not found, UNKNOWN",
         "Transaction rejected by chain policy, REFUSED",
