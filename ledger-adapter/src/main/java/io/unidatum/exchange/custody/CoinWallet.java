@@ -95,10 +95,15 @@ final class CoinWallet implements Wallets {
 
     private void payTogether(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
             throws SQLException, NodeException {
-        if (withdrawals.isEmpty()) {
+        final List<Due> payable = new ArrayList<>();
+        for (final Due withdrawal : withdrawals) {
+            if (due.clearHold(withdrawal)) {
+                payable.add(withdrawal);
+            }
+        }
+        if (payable.isEmpty()) {
             return;
         }
-        final List<Due> payable = new ArrayList<>(withdrawals);
         final String blocker = coins.spend(head, rate, (selection, request) -> {
             final long units = retainPayable(payable, selection, nowMs);
             if (payable.isEmpty()) {
