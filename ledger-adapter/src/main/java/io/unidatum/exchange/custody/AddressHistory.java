@@ -84,6 +84,18 @@ record AddressHistory(BigInteger sent, BigInteger committed, BigInteger pending)
                 .max(BigInteger.ZERO);
     }
 
+    /** Returns what an address has received in addition to all of its recorded deposits. */
+    static BigInteger surplus(
+            final NetworkSession session,
+            final long account,
+            final NetworkAsset asset,
+            final long height,
+            final BigInteger balance)
+            throws SQLException {
+        final AddressHistory history = read(session, account, asset, height, Set.of(), "");
+        return history.uncommitted(balance).subtract(history.pending()).max(BigInteger.ZERO);
+    }
+
     private static AddressHistory read(
             final NetworkSession session,
             final long account,

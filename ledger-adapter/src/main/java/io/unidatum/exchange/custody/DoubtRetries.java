@@ -5,6 +5,7 @@ import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the transactions that are set aside, and reads their blocks again with exponential back-off. Reading runs in
- * the background, one block at a time, since these are the blocks on which nodes time out. Not thread safe.
+ * Reads the blocks of transactions that are set aside again with exponential back-off, and reports them while an
+ * address's surplus is held. Reading runs in the background, one block at a time, since these are the blocks on which
+ * nodes time out. Not thread safe.
  */
 final class DoubtRetries implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DoubtRetries.class);
@@ -25,8 +27,9 @@ final class DoubtRetries implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 22;
 
     private static final String OLDEST = """
-            SELECT transaction_ids[1], block_height, reason, count(*) OVER () FROM network_doubts
-            WHERE network = ? AND dismissed_by IS NULL ORDER BY block_height LIMIT 1""";
+            SELECT transaction_ids[1], block_height, reason, count(*) OVER (), (SELECT detail FROM held_items h
+              WHERE h.network = d.network AND kind = 'block' AND state = 'held' ORDER BY held_id LIMIT 1)
+            FROM network_doubts d WHERE network = ? AND dismissed_by IS NULL ORDER BY block_height LIMIT 1""";
 
     /** Retries the newest block first, since nodes may still have the state needed to trace it. */
     private static final String NEXT = """
@@ -52,7 +55,7 @@ final class DoubtRetries implements AutoCloseable {
         final int work = reading != null && reading.isDone() ? collect() : 0;
         if (nowMs >= nextMs) {
             nextMs = nowMs + session.context().retryMs;
-            HeldBlocks.update(session);
+            HeldSurpluses.update(session);
             if (report() && reading == null) {
                 begin();
             }
@@ -66,18 +69,22 @@ final class DoubtRetries implements AutoCloseable {
         reading = null;
     }
 
+    /** Updates the alert, and returns whether any transaction is set aside. */
     private boolean report() throws SQLException {
-        final List<String> oldest = session.list(
-                OLDEST,
-                row -> "transaction " + row.getString(1) + " in block "
-                        + row.getLong(2) + " is set aside, since " + row.getString(3)
-                        + " (blocks with such transactions: "
-                        + row.getLong(4) + ")");
-        oldest.stream()
-                .findFirst()
-                .ifPresentOrElse(message -> session.waits(ALERT_SUBJECT, message), () -> session.alerts()
-                        .clear(ALERT_SUBJECT));
+        final List<Optional<String>> oldest = session.list(OLDEST, DoubtRetries::alert);
+        if (oldest.isEmpty() || oldest.get(0).isEmpty()) {
+            session.alerts().clear(ALERT_SUBJECT);
+        } else {
+            session.waits(ALERT_SUBJECT, oldest.get(0).orElseThrow());
+        }
         return !oldest.isEmpty();
+    }
+
+    private static Optional<String> alert(final ResultSet row) throws SQLException {
+        final String transaction = "transaction " + row.getString(1) + " in block " + row.getLong(2);
+        final String reason = row.getString(3) + " (blocks with such transactions: " + row.getLong(4) + ")";
+        final Optional<String> surplus = Optional.ofNullable(row.getString(5));
+        return surplus.map(text -> text + ", and " + transaction + " is set aside, since " + reason);
     }
 
     private void begin() throws SQLException {

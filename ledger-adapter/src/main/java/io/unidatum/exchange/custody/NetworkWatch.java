@@ -44,6 +44,7 @@ final class NetworkWatch implements Agent {
     private final CommittedSequence committed;
     private final Nodes nodes;
     private final ConfirmedBalances balances;
+    private final SurplusSearch surpluses = new SurplusSearch();
     private final NetworkAlerts troubles;
     private final NetworkAddresses addresses;
     private final VaultClient vault;
@@ -182,6 +183,9 @@ final class NetworkWatch implements Agent {
                 work += credits.doWork(head, hasNews, nowMs);
                 waiting.doWork(head, nowMs);
                 hasNews = false;
+                if (!settings.isBitcoin()) {
+                    surpluses.doWork(session, head);
+                }
             }
             work += pay(head, nowMs);
         }

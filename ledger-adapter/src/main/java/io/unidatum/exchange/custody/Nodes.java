@@ -70,6 +70,16 @@ final class Nodes {
         return AsyncRequest.each(balances, node -> node.at(address, asset, height));
     }
 
+    /** The lowest balance that any node of an EVM network reports for each address after a recent block. */
+    Map<String, BigInteger> lowestBalances(final List<String> addresses, final NetworkAsset asset, final long height)
+            throws NodeException {
+        final List<Map<String, BigInteger>> byNode =
+                AsyncRequest.each(balances, node -> node.at(addresses, asset, height));
+        final Map<String, BigInteger> lowest = new HashMap<>();
+        byNode.forEach(each -> each.forEach((address, units) -> lowest.merge(address, units, BigInteger::min)));
+        return lowest;
+    }
+
     /**
      * Reads consecutive blocks that all nodes have, and returns every node's version of each. May be called from any
      * thread.

@@ -13,7 +13,7 @@ public record HeldItem(Kind kind, String id, String network, Long account, Strin
     public enum Kind {
         DEPOSIT,
         WITHDRAWAL,
-        /** A block's transactions that the nodes reported incompletely or inconsistently. */
+        /** Transactions that the nodes reported incompletely or inconsistently, and that may be deposits. */
         BLOCK,
         /** All withdrawals of an asset. */
         PAUSE;
