@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Credits DeCoin deposits that have enough confirmations. Each command carries the transaction id, which the cluster
  * never credits twice, so it is resent until the credit appears in the ledger. A netting window then marks the deposit
  * as credited. Deposits that the cluster rejects permanently become unclaimed, and those not covered by their address's
- * balance are held.
+ * balance are held. {@link UnlistedDeposits} wait for a decision.
  */
 final class DepositCredits {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositCredits.class);
@@ -36,8 +36,9 @@ final class DepositCredits {
               LEFT JOIN held_items h ON h.kind = 'deposit' AND h.item = d.tx_id
             WHERE d.state = 'pending' AND d.chain = ? AND s.next_height - d.block_height >= ?
               AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = decode(d.tx_id, 'hex')) AND %s
+              AND (NOT starts_with(d.tx_id, '%s') OR h.state <> 'held')
             ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height, d.tx_id
-            LIMIT 64""".formatted(HeldItems.IS_DUE);
+            LIMIT 64""".formatted(HeldItems.IS_DUE, UnlistedDeposits.ID_PREFIX);
     /** Rejections that a retry cannot resolve. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);

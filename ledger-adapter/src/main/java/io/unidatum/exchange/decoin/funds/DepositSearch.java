@@ -2,6 +2,8 @@ package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.funds.SearchRecords.Address;
+import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.decoin.node.FloatStep;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * so these are read one at a time. One search covers all blocks before it. Never blocks on the node.
  *
  * <p>Anyone can cause such a block, so it is not a held item. Operators hear only of an address whose history is
- * refused too, and that has gained at least {@code SWEEP_MINIMUM}.
+ * refused too, and that has gained at least {@code SWEEP_MINIMUM}: see {@link UnlistedDeposits}.
  */
 final class DepositSearch {
     private static final Logger LOGGER = LoggerFactory.getLogger(DepositSearch.class);
@@ -36,14 +38,14 @@ final class DepositSearch {
     private final TransferService transfers;
     private final ScanRecords deposits;
     private final SearchRecords records;
+    private final UnlistedDeposits unlisted;
     private final Map<Address, CompletableFuture<Long>> balances = new LinkedHashMap<>();
 
-    /** The accounts whose histories are to be read, at most a page and one that is held. */
+    /** The accounts whose histories are to be read, at most a page. */
     private final Deque<Long> suspects = new ArrayDeque<>();
 
     private Inquiry inquiry;
     private int failures;
-    private long lastSurplus;
     private boolean mayBeDue = true;
     private boolean isIncomplete;
 
@@ -52,18 +54,25 @@ final class DepositSearch {
 
     private long nextAccount;
     private long nextMs;
-    private long nextRetryMs;
 
+    /** The requests about one address. {@code tip} is read after the balance, so no later block is part of that. */
     private record Inquiry(
             Address before,
             CompletableFuture<Optional<List<NodeTransaction>>> history,
-            CompletableFuture<Long> balance) {}
+            CompletableFuture<Long> balance,
+            CompletableFuture<Long> tip) {
+        /** Until the scan has passed the tip, a surplus may be a deposit that it is about to find. */
+        boolean isReady(final long scanHeight) {
+            return history.isDone() && tip.isDone() && (tip.isCompletedExceptionally() || tip.join() < scanHeight);
+        }
+    }
 
     DepositSearch(final FundsContext context, final TransferService transfers, final ScanRecords deposits) {
         this.context = context;
         this.transfers = transfers;
         this.deposits = deposits;
         records = new SearchRecords(transfers.chain());
+        unlisted = new UnlistedDeposits(transfers.chain());
     }
 
     /** Schedules a search, in the transaction that moves the scan past the block. */
@@ -82,19 +91,13 @@ final class DepositSearch {
     /** Runs one step. The scanner finds the deposits from {@code scanHeight} on. */
     int doWork(final long scanHeight, final long nowMs) throws SQLException {
         if (inquiry != null) {
-            return inquiry.history().isDone() && inquiry.balance().isDone() ? onHistory(scanHeight, nowMs) : 0;
+            return inquiry.isReady(scanHeight) ? onHistory(scanHeight, nowMs) : 0;
         }
         if (!balances.isEmpty()) {
             return balances.values().stream().allMatch(CompletableFuture::isDone) ? onBalances() : 0;
         }
         if (nowMs < nextMs) {
             return 0;
-        }
-        if (suspects.isEmpty() && nowMs >= nextRetryMs) {
-            nextRetryMs = nowMs + context.retryMs;
-            Optional.ofNullable(
-                            transfers.database().byIndex(connection -> records.nextRetry(connection, context.retryMs)))
-                    .ifPresent(suspects::add);
         }
         if (!suspects.isEmpty()) {
             return requestHistory();
@@ -129,7 +132,7 @@ final class DepositSearch {
         balances.forEach((address, balance) -> {
             if (balance.isCompletedExceptionally()
                     || balance.join() != address.balance()
-                    || address.isChanging()
+                    || address.isSending()
                     || !now.contains(address)) {
                 suspects.add(address.account());
             }
@@ -144,11 +147,12 @@ final class DepositSearch {
         if (address.isEmpty()) {
             suspects.remove();
         } else {
+            final DecoinNodeClient node = transfers.node();
             final String text = address.get().address();
-            inquiry = new Inquiry(
-                    address.get(),
-                    transfers.node().history(text),
-                    transfers.node().balance(text));
+            final long knownHeight = transfers.nodeHeight();
+            final CompletableFuture<Long> balance = node.balance(text);
+            final CompletableFuture<Long> tip = balance.thenCompose(units -> node.height(knownHeight));
+            inquiry = new Inquiry(address.get(), node.history(text), balance, tip);
         }
         return 1;
     }
@@ -170,28 +174,26 @@ final class DepositSearch {
             isIncomplete = true;
         }
         failures = 0;
-        lastSurplus = 0;
         suspects.remove();
         return 1;
     }
 
-    /**
-     * Returns false if the balance must be read again. A surplus may be a deposit that the scan is about to find, so it
-     * counts only when it is seen twice.
-     */
+    /** Returns false if the balance must be read again. */
     private boolean judgeByBalance(final Inquiry done) throws SQLException {
         final Address address = done.before();
-        if (done.balance().isCompletedExceptionally()
-                || !address(address.account()).equals(Optional.of(address))) {
+        if (done.tip().isCompletedExceptionally() || address.isSending()) {
             return false;
         }
-        final long surplus = done.balance().join() - address.balance();
-        if (surplus >= context.sweepMinimum && lastSurplus == 0) {
-            lastSurplus = surplus;
+        final long tip = done.tip().join();
+        transfers.database().change(connection -> unlisted.restore(connection, tip));
+        if (!address(address.account()).equals(Optional.of(address))) {
             return false;
         }
-        final long lasting = Math.min(surplus, lastSurplus);
-        transfers.database().change(connection -> records.hold(connection, address, lasting, context.sweepMinimum));
+        final long balance = done.balance().join();
+        final long surplus = balance - FloatStep.of(balance) - address.balance();
+        if (surplus >= context.sweepMinimum) {
+            transfers.database().change(connection -> unlisted.hold(connection, address, surplus, tip));
+        }
         return true;
     }
 
@@ -201,12 +203,11 @@ final class DepositSearch {
         final List<NodeTransaction> passed = history.stream()
                 .filter(each -> each.confirmed() && each.height() < scanHeight)
                 .filter(each -> each.recipient().equals(address.address()))
+                // PostgreSQL rejects NUL. A block with such a sender is held when it is scanned.
+                .filter(each -> each.sender().indexOf(0) < 0)
                 .sorted(Comparator.comparingLong(NodeTransaction::height))
                 .toList();
-        transfers.database().change(connection -> {
-            deposits.record(connection, deposits.find(connection, passed));
-            records.clear(connection, address);
-        });
+        transfers.database().change(connection -> deposits.record(connection, deposits.find(connection, passed)));
     }
 
     private Optional<Address> address(final long account) throws SQLException {

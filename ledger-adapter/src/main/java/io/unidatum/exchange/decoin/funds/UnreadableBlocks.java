@@ -57,13 +57,7 @@ record UnreadableBlocks(ScanRecords records) {
 
     /** Returns the height of a block to read again; null if none is due. */
     Long nextRetry(final Connection connection, final long firstPauseMs) throws SQLException {
-        return nextRetry(connection, prefix(), firstPauseMs);
-    }
-
-    /** Returns the number that follows a prefix such as {@code decoin:1:} in a held block's id; null if none is due. */
-    static Long nextRetry(final Connection connection, final String prefix, final long firstPauseMs)
-            throws SQLException {
-        return Sql.find(connection, NEXT, row -> row.getLong(1), prefix, MAX_ATTEMPTS, firstPauseMs);
+        return Sql.find(connection, NEXT, row -> row.getLong(1), prefix(), MAX_ATTEMPTS, firstPauseMs);
     }
 
     private Optional<NodeBlock.Unreadable> doubt(final Connection connection, final NodeBlock block)

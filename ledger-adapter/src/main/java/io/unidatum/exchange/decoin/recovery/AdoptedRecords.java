@@ -1,6 +1,7 @@
 package io.unidatum.exchange.decoin.recovery;
 
 import io.unidatum.exchange.decoin.RecoveryContext;
+import io.unidatum.exchange.decoin.funds.UnlistedDeposits;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -81,6 +82,7 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
         recordWallets(found);
         recordAddresses(chain);
         recordDeposits(chain.deposited());
+        new UnlistedDeposits(context.chain()).restore(connection, chain.height());
         final Object ids = chain.sent().stream().map(ChainTransfer::id).toArray(String[]::new);
         Sql.change(connection, AdoptionStatements.GIVE_UP, ids);
         for (final String statement : AdoptionStatements.ADOPT) {
