@@ -24,7 +24,9 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Set<String> SIMULATIONS = Set.of("eth_call", "eth_estimateGas");
     private static final Set<String> BROADCASTS = Set.of("eth_sendRawTransaction", "sendrawtransaction");
 
-    private static final Pattern RATE = anyOf("rate", "request");
+    /** Besu rejects a long batch with the same code as a rate limit. */
+    private static final Pattern RATE = anyOf("rate", "request(?!s exceeds max batch)");
+
     private static final Pattern SIZE = anyOf("response.* too (large|big)");
 
     /** Older tokens, such as USDT, end a transfer with an invalid instruction instead of a revert. */
@@ -35,32 +37,38 @@ public record RpcError(int code, String message, String data) implements Seriali
             "out ?of ?gas",
             "gas required exceeds",
             "stack ?(underflow|limit)",
-            "return data out of bounds");
+            "return data out of bounds",
+            "gas uint64 overflow",
+            "processing could not be completed due to an exception");
 
+    /** A btcd without an index asks for one if the transaction is not in its mempool. */
     private static final Pattern NO_SUCH_TRANSACTION =
-            anyOf("no such mempool", "no information available about transaction");
+            anyOf("no such mempool", "no information available about transaction", "transaction index must be enabled");
+
     private static final Pattern ALREADY_KNOWN =
             anyOf("already.?(known|imported|have|in.mempool)", "\\bknown transaction");
     private static final Pattern UNDERPRICED = anyOf(
             "underpriced",
             "(fee|fee ?cap|price|gas) ?(is )?too ?low",
-            "less than block base fee",
+            "(less than block|below current) base fee",
+            "intrinsic gas exceeds",
             "floor data gas",
             "below (configured )?minimum",
             "ReplacementNotAllowed",
             "fee not met",
             "mempool full",
             "insufficient (absolute )?(fee|priority)",
-            "under the required amount");
+            "under the required amount",
+            "due to low fees");
     private static final Pattern CONFLICTING = anyOf(
             "nonce (is )?too low",
             "OldNonce",
             "missingorspent",
             "missing.inputs",
             "mempool-conflict",
-            "already spent",
+            "already (been )?spent",
             "orphan transaction");
-    private static final Pattern UNFUNDED = anyOf("insufficient ?funds", "upfront cost exceeds");
+    private static final Pattern UNFUNDED = anyOf("insufficient ?funds", "upfront (gas )?cost exceeds");
 
     private static final Pattern BAD_SIGNATURE = anyOf("script-verify-flag", "failed to validate input");
     private static final Pattern NOT_SERVED =
@@ -80,10 +88,24 @@ public record RpcError(int code, String message, String data) implements Seriali
             "connection",
             "upstream",
             "syncing",
+            "sync is still in progress",
+            "not yet in sync",
+            "not currently canonical",
             "indexing",
+            "indexed yet");
+
+    /** These limits depend on the other transactions in the mempool, and not on the recipient. */
+    private static final Pattern CROWDED = anyOf(
             "pool (is )?full",
-            "nonce (is )?too high",
-            "too-long-mempool-chain");
+            "account limit exceeded",
+            "address already reserved",
+            "tries to replace pending",
+            "nonce (is )?too (high|distant)",
+            "with a lower nonce exists",
+            "too-long-mempool-chain",
+            "too-large-cluster",
+            "too many potential replacements",
+            "evicts more transactions");
 
     /** Classifies the error as a reply to a method; empty if it is not recognised. */
     Optional<ReplyClass> classify(final String method) {
@@ -99,8 +121,8 @@ public record RpcError(int code, String message, String data) implements Seriali
             return Optional.of(ReplyClass.PERMANENT);
         }
         // A filter may hide behind an internal error, and a transaction that it rejects must not be resent for ever.
-        final boolean isPassing =
-                code == WARMING_UP || says(NOT_READY) || says(INTERNAL_ERROR) && !BROADCASTS.contains(method);
+        final boolean isInternal = says(INTERNAL_ERROR) && !BROADCASTS.contains(method);
+        final boolean isPassing = code == WARMING_UP || says(NOT_READY) || says(CROWDED) || isInternal;
         return isPassing ? Optional.of(ReplyClass.PASSING) : Optional.empty();
     }
 
