@@ -113,7 +113,11 @@ class OtherNodesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'(\"value\":\"0x\\w+)', $10", "\"value\", \"amount\"", "\"CALL\", \"TRANSFER\"", "\"from\", \"sender\""
+    @CsvSource({
+        "'(\"value\":\"0x\\w+)', $10",
+        "\"value\", \"amount\"",
+        "\"(CALL|CREATE)\", \"TRANSFER\"",
+        "\"from\", \"sender\""
     })
     void shouldTakeATransactionsValueFromItselfIfItsTraceMakesNoSense(final String truth, final String lie)
             throws IOException {
