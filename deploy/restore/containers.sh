@@ -88,8 +88,6 @@ start_processes() {
     done
     compose up --detach --no-recreate "${services[@]}"
     await_services "${services[@]}"
-    # A node counts as healthy while it replays its log, which can take longer than an operator's command waits.
-    [[ " $* " != *" node "* ]] || await "the nodes to elect a leader" has_leader
 }
 
 start_remaining_processes() {

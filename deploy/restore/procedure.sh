@@ -10,7 +10,7 @@
 #   on_node NUMBER FUNCTION ARGUMENT...   a function of folders.sh, for this node's folder
 #   on_primary PROGRAM ARGUMENT...    one of PostgreSQL's clients, as the superuser
 #   stop_processes, start_processes   take names such as 'ledger'. What is stopped stays so after a reboot
-#   start_remaining_processes
+#   has_leader, start_remaining_processes
 #   stage_database_files, replace_database_files ID, start_database, renew_passwords, grant_roles
 
 # shellcheck source=deploy/restore/losses.sh
@@ -208,6 +208,8 @@ start_exchange() {
         once load_previous_ledgers "loading the ids and withdrawals of the old ledger"
         say "starting the nodes"
         start_processes node
+        # A node counts as healthy while it replays its log, which can take longer than an operator's command waits.
+        await "the nodes to elect a leader" has_leader
         once halt_markets "halting all markets"
         # The backup knows only the keys of its time.
         grant_roles
