@@ -3,6 +3,8 @@
 
 : "${folder:?}" "${site:?}"
 
+off_site=/var/lib/exchange/off-site
+
 trade_count() { on host2 runuser -u postgres -- psql --dbname=exchange -At --command='SELECT count(*) FROM trades'; }
 has_trades() { [ "$(trade_count)" = "$1" ]; }
 # printed TEXT: checks the output of the last command.
@@ -116,14 +118,10 @@ replace_pebble() {
     done
 }
 
-# Only what the manual says to keep elsewhere survives. A folder stands in for the off-site repository.
+# Only what the manual says to keep elsewhere survives. Needs the step acme.
 new_operator() {
-    local repository=/var/lib/exchange/off-site
-    run operator "sed -i 's|^process_settings:|&\n  backups: {BACKUP_REPOSITORY: $repository}|' $site/exchange.yml"
-    provision
-    ! grep --quiet 'the only backups' "$folder/output" || fail "provision warns although there is an off-site copy"
     back_up
-    run operator "systemctl stop exchange@backups; mv $repository /srv/off-site"
+    run operator "systemctl stop exchange@backups; mv $off_site /srv/off-site"
     on operator sh -c "tar -c ~/.ssh/id_* /srv/off-site $site/exchange.yml $site/secrets $site/*.deb" \
         >"$folder/offline.tar" 2>>"$folder/log"
     power_off operator
