@@ -13,6 +13,9 @@ final class CoinChain implements Chain {
     /** Reconciliation compares coins only once the newest block has been read, so blocks must not come too fast. */
     private static final int TICKS_PER_BLOCK = 4;
 
+    /** Without it, the network's fees would leave the wallet with less than the ledger, which is a difference. */
+    private static final long RESERVE = Asset.ONE / 2;
+
     private final Stage stage;
     private final BitcoinModel node = new BitcoinModel();
     private final FaultyNode proxy = new FaultyNode(node);
@@ -52,7 +55,7 @@ final class CoinChain implements Chain {
 
     @Override
     public void open() {
-        stage.awaitWallets();
+        node.pay(stage.awaitWallets().get(0), List.of(RESERVE));
     }
 
     @Override
