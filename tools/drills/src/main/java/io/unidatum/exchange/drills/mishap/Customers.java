@@ -17,10 +17,10 @@ final class Customers {
     /** The longest wait for a step of a mishap. It outlasts the restarts and takeovers that run meanwhile. */
     static final Duration PATIENCE = Duration.ofMinutes(6);
 
+    static final Duration POLL = Duration.ofSeconds(1);
+
     /** A sweep leaves the unused part of its fee behind, which is less than this. */
     private static final long LEFT_BY_A_SWEEP = Asset.ONE / 100;
-
-    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final RunningExchange exchange;
     private final Database database;

@@ -53,7 +53,7 @@ record Stage(RunningExchange exchange, PublicKeys keys, String name, int number)
     /** Waits until the active ledger adapter reads the network, and returns the addresses of its payout wallets. */
     List<String> awaitWallets() {
         final List<String> wallets = new ArrayList<>();
-        Await.until("the exchange reads the chain", Customers.PATIENCE, () -> {
+        Await.until("the exchange reads the chain", Customers.PATIENCE, Customers.POLL, () -> {
             for (int copy = 0; copy < exchange.copies("LEDGERS") && wallets.isEmpty(); copy++) {
                 final JsonNode network = exchange.ledgerHealth(copy).findPath(name);
                 network.path("walletAddresses").forEach(address -> wallets.add(address.asText()));
