@@ -18,6 +18,14 @@ final class ChainsParts {
     private ChainsParts() {}
 
     static int run(final String name) throws Exception {
+        return runOn(name, setting("FROM"));
+    }
+
+    static int runOnThisBuild(final String name) throws Exception {
+        return runOn(name, "");
+    }
+
+    private static int runOn(final String name, final String from) throws Exception {
         final String part = setting("PART");
         if (!List.of("", MISHAPS, RANDOM).contains(part)) {
             throw new IllegalArgumentException("PART=" + part + " must be " + MISHAPS + " or " + RANDOM);
@@ -27,10 +35,10 @@ final class ChainsParts {
             return DrillRun.SKIPPED;
         }
         final String only = part.isEmpty() && !setting("MISHAPS").isEmpty() ? MISHAPS : part;
-        if (setting("FROM").isEmpty()) {
+        if (from.isEmpty()) {
             return run(name, DrillSettings.launcher(), only, mishaps);
         }
-        try (OlderBuild old = OlderBuild.of(setting("FROM"))) {
+        try (OlderBuild old = OlderBuild.of(from)) {
             return run(name, old.launcher(), only, mishaps);
         }
     }

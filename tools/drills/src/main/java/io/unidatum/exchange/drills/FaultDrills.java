@@ -36,6 +36,8 @@ public final class FaultDrills implements TaskCatalogue {
     private static final Map<String, String> TWO_OF_EACH = RunningExchange.copies(2, 2, 2);
     private static final String SEED = "SEED    seed of the random choices; default: random";
     private static final String FOLDER = "FOLDER  keep the exchange's state there; default: a folder that is erased";
+    private static final String PAYMENTS =
+            "PAYMENTS  number of random deposits, and of withdrawals; default: " + ChainsParts.PAYMENTS;
 
     static Task drill(final String name, final String description, final Run run, final List<String> settings) {
         return new Task(name, description, settings, arguments -> {
@@ -118,26 +120,16 @@ public final class FaultDrills implements TaskCatalogue {
                 "kills ledger adapter, PostgreSQL and DeCoin node under load; then ledger and chain must agree",
                 LedgerDrill::run,
                 DrillSettings.lines("MINUTES     how long to inject faults; default: " + LedgerDrill.MINUTES)));
-        final String payments =
-                "PAYMENTS  number of random deposits, and of withdrawals; default: " + ChainsParts.PAYMENTS;
-        drills.add(drill(
-                "chains",
-                "honest customers deposit and withdraw while ledger, vault, nodes and the chains themselves fail",
-                ChainsParts::run,
-                List.of(
-                        "PART      mishaps or random; default: both",
-                        "MISHAPS   only these mishaps, separated by commas; default: all",
-                        payments,
-                        "ERROR_PERCENT  share of requests to nodes that fail; default: " + ChainsParts.ERROR_PERCENT,
-                        "FROM      another build to test: a commit, or a distribution's folder",
-                        SEED,
-                        FOLDER)));
+        drills.add(chains(ChainsParts::run));
         drills.add(drill(
                 "chains-power-cut",
                 "ether and tokens come and go while nodes, PostgreSQL and the vault lose their power",
                 ChainsParts::runPowerCuts,
-                List.of(payments, SEED, FOLDER)));
-        final List<Task> all = List.copyOf(drills);
+                List.of(PAYMENTS, SEED, FOLDER)));
+        // Here FROM names the build that upgrade and restore start from, which is not the one under test.
+        final List<Task> all = drills.stream()
+                .map(task -> task.name().equals("chains") ? chains(ChainsParts::runOnThisBuild) : task)
+                .toList();
         drills.add(drill(
                 "all",
                 "all drills but consensus, years, nemesis, false-elections and release, one after the other",
@@ -159,6 +151,21 @@ public final class FaultDrills implements TaskCatalogue {
                 ReleaseDrill::run,
                 ReleaseDrill.SETTINGS));
         return drills;
+    }
+
+    private static Task chains(final Run run) {
+        return drill(
+                "chains",
+                "honest customers deposit and withdraw while ledger, vault, nodes and the chains themselves fail",
+                run,
+                List.of(
+                        "PART      mishaps or random; default: both",
+                        "MISHAPS   only these mishaps, separated by commas; default: all",
+                        PAYMENTS,
+                        "ERROR_PERCENT  share of requests to nodes that fail; default: " + ChainsParts.ERROR_PERCENT,
+                        "FROM      another build to test: a commit, or a distribution's folder",
+                        SEED,
+                        FOLDER));
     }
 
     private static int runAll(final List<Task> drills) {
