@@ -47,22 +47,39 @@ public final class ColdReturn {
         }
     }
 
-    /** Returns the address of the receiving hot wallet. */
-    public String recipient() {
-        return own.wallets().get(0);
+    /**
+     * Returns the address of the first hot wallet that can send the asset on.
+     *
+     * @throws IllegalArgumentException if none can.
+     */
+    public String recipient(final NetworkAsset asset) throws NodeException {
+        if (asset.contract() == null) {
+            return own.wallets().get(0);
+        }
+        final long height = new Nodes(settings).head().height();
+        final EthereumPayments node = new EthereumPayments(settings.nodes().get(0));
+        final FreezeCheck freezes = new FreezeCheck(settings, own);
+        for (final String wallet : own.wallets()) {
+            if (!freezes.isFrozen(wallet, asset, node.balance(wallet, asset, height), height)) {
+                return wallet;
+            }
+        }
+        throw new IllegalArgumentException(
+                "no wallet can send " + asset.asset() + ": all are frozen, or the token is paused");
     }
 
     /**
      * Builds a transaction for an external wallet to sign: a PSBT on Bitcoin, hex otherwise.
      *
      * @param database the source of the cold address's coins, on Bitcoin.
-     * @throws IllegalArgumentException if the cold address has insufficient funds, or another key.
+     * @throws IllegalArgumentException if the cold address has insufficient funds or another key, or if no wallet can
+     *     send the asset on.
      */
     public String unsigned(final NetworkAsset asset, final BigInteger units, final DataSource database)
             throws NodeException, SQLException {
+        final String wallet = recipient(asset);
         if (settings.isBitcoin()) {
-            return new ColdCoins(settings, new Database(database), warnings)
-                    .psbt(recipient(), units.longValueExact(), key);
+            return new ColdCoins(settings, new Database(database), warnings).psbt(wallet, units.longValueExact(), key);
         }
         final long height = new Nodes(settings).head().height();
         final EthereumPayments node = new EthereumPayments(settings.nodes().get(0));
@@ -71,10 +88,9 @@ public final class ColdReturn {
             throw new IllegalArgumentException(
                     "the cold address has only " + asset.text(balance) + " " + asset.asset());
         }
-        final Price now = node.price(own.cold(), recipient(), asset, units);
+        final Price now = node.price(own.cold(), wallet, asset, units);
         final Price price = new Price(now.gas(), now.maxFee().multiply(FEE_CAP_MULTIPLIER), now.priorityFee());
-        return new EthereumTransfer(
-                        settings.chainId(), node.nonce(own.cold(), height), price, recipient(), asset, units)
+        return new EthereumTransfer(settings.chainId(), node.nonce(own.cold(), height), price, wallet, asset, units)
                 .unsigned();
     }
 

@@ -6,7 +6,6 @@ import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
-import io.unidatum.exchange.network.ethereum.TransferSimulation;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,11 +23,7 @@ final class WalletStates {
     private final List<String> wallets;
     private final OpenPayments payments;
     private final List<EthereumPayments> nodes;
-    private final List<TransferSimulation> simulations;
-
-    /** An address that is never issued, so that a token's issuer has no reason to block it. */
-    private final String bystander;
-
+    private final FreezeCheck freezes;
     private final Map<List<String>, BigInteger> balances = new HashMap<>();
     private final Map<List<String>, Boolean> frozen = new HashMap<>();
     private final Map<String, Long> nonces = new HashMap<>();
@@ -43,8 +38,7 @@ final class WalletStates {
         wallets = session.own().wallets();
         this.payments = payments;
         this.nodes = nodes;
-        simulations = settings.nodes().stream().map(TransferSimulation::new).toList();
-        bystander = session.own().deposit(Integer.MAX_VALUE);
+        freezes = new FreezeCheck(settings, session.own());
     }
 
     /**
@@ -110,12 +104,7 @@ final class WalletStates {
         forgetBefore(head);
         final List<String> key = List.of(address, asset.asset());
         if (!frozen.containsKey(key)) {
-            final BigInteger units = balance(address, asset, head).min(asset.units(asset.minimum()));
-            // An empty address can only try to send nothing, which some tokens refuse from anybody.
-            frozen.put(
-                    key,
-                    cannotSend(address, asset, units, head)
-                            && (units.signum() > 0 || !cannotSend(bystander, asset, units, head)));
+            frozen.put(key, freezes.isFrozen(address, asset, balance(address, asset, head), head.height()));
         }
         return frozen.get(key);
     }
@@ -167,18 +156,6 @@ final class WalletStates {
             balances.put(key, nodes.get(0).balance(address, asset, head.height()));
         }
         return balances.get(key);
-    }
-
-    /** Also tries a transfer to the sender itself, since some tokens go only to addresses on their issuer's list. */
-    private boolean cannotSend(final String sender, final NetworkAsset token, final BigInteger units, final Head head)
-            throws NodeException {
-        for (final TransferSimulation node : simulations) {
-            if (node.blocker(sender, bystander, token, units, head.height()).isPresent()
-                    && node.blocker(sender, sender, token, units, head.height()).isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void forgetBefore(final Head head) {

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.network.NetworkAsset;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +55,20 @@ class FrozenWalletTest extends SolvencyHarness {
 
         assertThat(token.balance(wallets.get(0))).isEqualTo(dollars(20_000));
         assertThat(token.balance(wallets.get(1))).isEqualTo(dollars(20_500));
+    }
+
+    @Test
+    void shouldNotReturnColdFundsToAFrozenWallet() throws Exception {
+        final ColdReturn back = new ColdReturn(settings);
+        final NetworkAsset usd = settings.asset("USD");
+        token.mint(COLD, dollars(100));
+
+        token.freeze(wallets.get(0), true);
+        assertThat(back.unsigned(usd, dollars(100), null))
+                .containsIgnoringCase(wallets.get(1).substring(2));
+
+        token.freeze(wallets.get(1), true);
+        assertThatThrownBy(() -> back.unsigned(usd, dollars(100), null)).hasMessageContaining("no wallet can send USD");
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class ColdReturnCommand extends DataCommand implements UsesRunningS
             }
             out.println(cold.unsigned(
                     asset, units, network.isBitcoin() ? postgres.connections(data, "exchange-cold") : null));
-            err.println("Before you sign, check that it pays " + cold.recipient());
+            err.println("Before you sign, check that it pays " + cold.recipient(asset));
             return 0;
         } catch (final NoSuchFileException ex) {
             throw new UserError("there is no file " + signed);
