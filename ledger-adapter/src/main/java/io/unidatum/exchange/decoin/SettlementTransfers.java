@@ -222,6 +222,11 @@ final class SettlementTransfers implements TransferService {
         return book.wallet(walletId).isOld();
     }
 
+    @Override
+    public long onChain(final int walletId) {
+        return book.wallet(walletId).onChain();
+    }
+
     private void sendToItself(final Wallet sender, final long account) throws SQLException {
         final SortedMap<String, Object> metadata = new TreeMap<>();
         metadata.put("fee", 0L);

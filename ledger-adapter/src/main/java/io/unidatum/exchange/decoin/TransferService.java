@@ -105,6 +105,9 @@ public interface TransferService {
     /** Whether a wallet derives from a retired seed, and is being drained. */
     boolean isRetired(int walletId);
 
+    /** Returns what a wallet has on the chain according to the records, in base units. */
+    long onChain(int walletId);
+
     /**
      * A withdrawal to pay.
      *

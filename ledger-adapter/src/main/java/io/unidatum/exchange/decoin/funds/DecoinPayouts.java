@@ -184,7 +184,8 @@ final class DecoinPayouts {
     }
 
     private boolean isSuperseded(final Withdrawal withdrawal) throws SQLException {
-        return withdrawal.attempts() == 0 || refused.isSuperseded(withdrawal.id(), withdrawal.account());
+        return withdrawal.attempts() == 0
+                || refused.isSuperseded(withdrawal.id(), withdrawal.account(), withdrawal.amount());
     }
 
     /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */

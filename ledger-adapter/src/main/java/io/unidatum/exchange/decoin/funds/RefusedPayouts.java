@@ -34,17 +34,18 @@ record RefusedPayouts(TransferService transfers, long retryMs) {
         return attempts >= HOLD_AFTER_ATTEMPTS;
     }
 
-    /**
-     * Whether the failed transfer can no longer be mined. If it can, has its wallet make a conflicting one. A retired
-     * wallet is exempt: a thief may have emptied it and used up its nonces, so that it can never send again.
-     */
-    boolean isSuperseded(final long withdrawalId, final long account) throws SQLException {
+    /** Whether the failed transfer can no longer be mined. If it can, has its wallet make a conflicting one. */
+    boolean isSuperseded(final long withdrawalId, final long account, final long amount) throws SQLException {
         final Integer wallet = transfers
                 .database()
                 .byIndex(connection ->
                         Sql.find(connection, STILL_VALID, row -> row.getInt(1), withdrawalId, transfers.chain()));
-        if (wallet == null || transfers.isRetired(wallet)) {
+        if (wallet == null) {
             return true;
+        }
+        if (transfers.isRetired(wallet)) {
+            // Draining it makes the conflicting transfer, unless a thief has emptied it. Nothing refills it then.
+            return transfers.onChain(wallet) < amount;
         }
         transfers.advanceNonce(wallet, account);
         return false;
