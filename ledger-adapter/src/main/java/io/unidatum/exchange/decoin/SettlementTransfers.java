@@ -148,17 +148,22 @@ final class SettlementTransfers implements TransferService {
     @Override
     public OptionalInt payer(final long account, final long spend) {
         final int own = book.layout().custodianOf(account);
-        if (book.contains(own) && book.wallet(own).spendable() >= spend) {
+        if (book.contains(own) && canPay(book.wallet(own), spend)) {
             return OptionalInt.of(own);
         }
         Wallet richest = null;
         for (final Wallet wallet : book.activeWallets()) {
             final boolean may = wallet.isClearing() || !book.layout().isSegregated();
-            if (may && wallet.spendable() >= spend && (richest == null || wallet.spendable() > richest.spendable())) {
+            if (may && canPay(wallet, spend) && (richest == null || wallet.spendable() > richest.spendable())) {
                 richest = wallet;
             }
         }
         return richest == null ? OptionalInt.empty() : OptionalInt.of(richest.id());
+    }
+
+    /** A thief may have used up a retired wallet's nonces. Its payout would be refused, and nothing could void it. */
+    private static boolean canPay(final Wallet wallet, final long spend) {
+        return !wallet.isOld() && wallet.spendable() >= spend;
     }
 
     @Override

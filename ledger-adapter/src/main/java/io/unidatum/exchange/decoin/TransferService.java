@@ -60,7 +60,7 @@ public interface TransferService {
 
     /**
      * Selects a wallet that can pay now, preferring the account's custody wallet if its confirmed balance is
-     * sufficient.
+     * sufficient. Wallets of a retired seed are not selected.
      *
      * @param spend the amount plus the network fee, in base units.
      * @return the wallet's id, or empty if no wallet can pay.

@@ -131,8 +131,17 @@ final class DecoinPayouts {
         if (hazard.isPresent()) {
             return fail(withdrawal, hazard.get(), nowMs);
         }
+        final Optional<String> awaited = withdrawal.attempts() == 0
+                ? Optional.empty()
+                : refused.supersede(withdrawal.id(), withdrawal.account(), withdrawal.amount());
+        if (awaited.isPresent()) {
+            return await(
+                    withdrawal,
+                    WaitReason.REFUND,
+                    "the refused transfer of withdrawal " + withdrawal.id() + " stays valid until " + awaited.get());
+        }
         if (withdrawal.is(HeldItem.State.REJECTED)) {
-            return isSuperseded(withdrawal) && isClear(withdrawal, nowMs)
+            return isClear(withdrawal, nowMs)
                     ? fail(withdrawal, "rejected by the operator", nowMs)
                     : await(
                             withdrawal,
@@ -140,7 +149,7 @@ final class DecoinPayouts {
                             "withdrawal " + withdrawal.id()
                                     + " is not refunded until the chain shows that it was not paid");
         }
-        if (!isSuperseded(withdrawal) || isPaused) {
+        if (isPaused) {
             return 0;
         }
         if (withdrawal.isRefusedForGood() && !refused.isRetryDue(withdrawal.item())) {
@@ -181,11 +190,6 @@ final class DecoinPayouts {
                 withdrawal.address(),
                 payer.getAsInt());
         return 1;
-    }
-
-    private boolean isSuperseded(final Withdrawal withdrawal) throws SQLException {
-        return withdrawal.attempts() == 0
-                || refused.isSuperseded(withdrawal.id(), withdrawal.account(), withdrawal.amount());
     }
 
     /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */

@@ -4,9 +4,11 @@ import static io.unidatum.exchange.decoin.ChainHarness.DEC;
 import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.custody.PayoutViews;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.testing.Slow;
@@ -25,6 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class SeedChangeTest {
     private static final long FEE = 1_000;
+    private static final String FAILED_PAYOUTS =
+            "SELECT body FROM settlement_transfers WHERE kind = 'payout' AND state = 'failed'";
 
     private FundsHarness harness;
     private ScriptedExchange exchange;
@@ -129,6 +133,63 @@ class SeedChangeTest {
         harness.pay(harness.text("SELECT address FROM settlement_wallets WHERE wallet_id = 1000"), 3 * DEC);
         harness.runUntil("at rest", harness::isAtRest);
         harness.assertChainEqualsLedger();
+    }
+
+    @Test
+    void shouldPayARefusedPayoutAgainOnlyOnceItsRetiredWalletIsDrained() throws Exception {
+        final String address = harness.outsider();
+        final long id = crashAfterARefusedPayout(address);
+        final String other = address(0);
+
+        start(CustodyMode.POOLED, 1, 0);
+        harness.runUntil("the other wallet's DEC has moved", () -> !other.equals(address(0)));
+        harness.runUntil("the operator is told", () -> fundsMessage().contains("wallet 1 of a retired seed"));
+        assertThat(new PayoutViews(harness.dataSource(), FIRST).withdrawal(id))
+                .containsEntry("reason", "waiting for proof that nothing was paid");
+
+        // The refused wallet holds up no new withdrawal of the same account.
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, harness.outsider());
+        harness.runUntil("the new withdrawal has ended", () -> exchange.ends() == 1);
+        assertThat(harness.received(address)).isZero();
+
+        harness.node().faults().clear();
+        harness.runUntil("both have ended", () -> exchange.ends() == 2);
+        assertThat(harness.client().post(harness.text(FAILED_PAYOUTS)).join().kind())
+                .isEqualTo(PostOutcome.Kind.REFUSED);
+        assertThat(harness.balance(address)).isEqualTo(10 * DEC);
+    }
+
+    @Test
+    void shouldPayARefusedPayoutAgainIfAThiefHasEmptiedItsWallet() throws Exception {
+        final String address = harness.outsider();
+        crashAfterARefusedPayout(address);
+        harness.node().faults().clear();
+        harness.spendBehindTheBack(1, harness.outsider(), 100 * DEC);
+
+        start(CustodyMode.POOLED, 1, 0);
+        harness.runUntil("the withdrawal has ended", () -> exchange.ends() == 1);
+
+        assertThat(harness.balance(address)).isEqualTo(10 * DEC);
+    }
+
+    /** Has the node refuse every transfer of wallet 1, beginning with a payout of 10 DEC. Returns the withdrawal. */
+    private long crashAfterARefusedPayout(final String recipient) throws Exception {
+        start(CustodyMode.POOLED, 0);
+        harness.runUntil("at rest", harness::isAtRest);
+        // The fault matches an address anywhere in a transfer, and so its sender too.
+        harness.node().faults().refusedRecipient(address(1));
+        final long id = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, recipient);
+        harness.runUntil("refused", () -> harness.text(FAILED_PAYOUTS) != null);
+        harness.crash();
+        return id;
+    }
+
+    private String fundsMessage() {
+        return String.valueOf(harness.funds().health().toMap().get("message"));
+    }
+
+    private String address(final int wallet) {
+        return harness.text("SELECT address FROM settlement_wallets WHERE wallet_id = " + wallet);
     }
 
     private void start(final CustodyMode custody, final int seed, final int... oldSeeds) {
