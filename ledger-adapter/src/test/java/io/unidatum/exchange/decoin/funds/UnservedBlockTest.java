@@ -98,6 +98,7 @@ class UnservedBlockTest {
 
     @Test
     void shouldHoldWhatTheNodeNeverShowsAsOneDepositAndCreditItOnRelease() throws Exception {
+        harness.completeUpgrade();
         harness.payInMilliseconds(deposits, 5 * DEC);
         harness.awaitHeld(5 * DEC);
         harness.pay(deposits, DEC);
@@ -114,6 +115,20 @@ class UnservedBlockTest {
         harness.runUntil("swept", () -> harness.balance(deposits) == 0 && harness.isAtRest());
         assertThat(harness.ledger(FIRST + 1)).isEqualTo(8 * DEC);
         harness.assertChainEqualsLedger();
+    }
+
+    /** An adapter of version 0.3.0 would credit such a deposit without a decision, since the balance covers it. */
+    @Test
+    void shouldRecordWhatTheNodeNeverShowsOnlyOnceNoOlderAdapterCanTakeOver() {
+        final String searches = "SELECT count(unserved_height) FROM chain_scan";
+        harness.payInMilliseconds(deposits, 5 * DEC);
+        harness.runUntil("the search has begun", () -> harness.number(searches) == 1);
+        harness.runFor(3_000);
+        assertThat(harness.number("SELECT count(*) FROM chain_deposits")).isZero();
+
+        harness.completeUpgrade();
+        harness.awaitHeld(5 * DEC);
+        harness.runUntil("the search has ended", () -> harness.number(searches) == 0);
     }
 
     private void hideHistory(final String address) {
