@@ -175,6 +175,27 @@ class BitcoinPayoutTest extends NetworkHarness {
                 .isEqualTo(Long.toString(second));
     }
 
+    /** The version that is mined is older than the only one that the new table receives from the vault. */
+    @Test
+    void shouldCompleteABatchThatAnEarlierVersionLeftUnconfirmed() throws Exception {
+        final String open = "SELECT count(DISTINCT payment) FROM network_transactions WHERE closed_at IS NULL";
+        fund(ONE);
+        chain.refuseReplacements(true);
+        withdraw(BTC, ONE / 10, FIRST);
+        withdraw(BTC, ONE / 5, SECOND);
+        runUntil("SELECT count(*) FROM network_transactions WHERE version = 2", "1");
+
+        upgradeFromEarlierVersion();
+        runUntil(open, "1");
+        mineUntil("2 2");
+        runUntil(open, "0");
+
+        assertThat(chain.received(FIRST)).isEqualTo(ONE / 10);
+        assertThat(chain.received(SECOND)).isEqualTo(ONE / 5);
+        assertThat(chain.poolSize()).isZero();
+        assertReconciled();
+    }
+
     @Test
     void shouldPutThePreviousTransactionIntoAColdReturnThoughItsBlockIsPruned() throws Exception {
         final String previous = chain.mine(COLD, List.of(2 * ONE), 1);

@@ -19,6 +19,9 @@ import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.vault.TestVault;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,6 +46,15 @@ abstract class NetworkHarness {
 
     private static final Ed25519Key ADAPTER_KEY = Ed25519Key.generate();
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The migrations of custody's tables since version 0.3.0. */
+    private static final List<String> MIGRATIONS = List.of(
+            "V140__outgoing_transactions",
+            "V141__sweep_delays",
+            "V145__cold_transactions",
+            "V147__unserved_blocks",
+            "V148__small_deposits_measured",
+            "V149__doubts_dismissed");
 
     @TempDir
     Path folder;
@@ -177,6 +189,24 @@ abstract class NetworkHarness {
         for (final String table : tables()) {
             execute("TRUNCATE " + table + "; INSERT INTO " + table + " SELECT * FROM night." + table);
         }
+        restart();
+    }
+
+    /**
+     * Reduces the tables to what version 0.3.0 stored, migrates them, and restarts the vault and the adapter. That
+     * version wrote the remaining rows of a payment, and the vault's file, as this one does.
+     */
+    final void upgradeFromEarlierVersion() throws SQLException, IOException {
+        execute("""
+                DROP TABLE network_transactions, network_sweep_delays, network_cold_transactions;
+                ALTER TABLE chain_scan DROP COLUMN unserved_height;
+                ALTER TABLE network_deposits DROP COLUMN is_measured""");
+        for (final String name : MIGRATIONS) {
+            try (InputStream script = NetworkHarness.class.getResourceAsStream("/db/migration/" + name + ".sql")) {
+                execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        vault.replace(folder.resolve("signed"), 0);
         restart();
     }
 
