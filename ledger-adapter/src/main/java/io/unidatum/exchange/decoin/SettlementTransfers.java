@@ -21,7 +21,9 @@ final class SettlementTransfers implements TransferService {
             INSERT INTO withdrawal_payouts (withdrawal_id, transfer_id, state) VALUES (?, ?, 'open')
             ON CONFLICT (withdrawal_id) DO UPDATE SET transfer_id = excluded.transfer_id,
               attempts = withdrawal_payouts.attempts + 1 WHERE withdrawal_payouts.state = 'open'""";
-    private static final int MAX_BACKOFF = 6;
+
+    /** Less than that of netting windows, or a window that fails every time would keep payouts waiting for ever. */
+    private static final int MAX_BACKOFF = 5;
 
     private final SettlementContext context;
     private final Database database;
