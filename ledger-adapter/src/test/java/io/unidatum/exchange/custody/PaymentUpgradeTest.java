@@ -59,9 +59,8 @@ class PaymentUpgradeTest extends PayingHarness {
         upgradeFromEarlierVersion();
         if (isSweepMined) {
             anvil.mine(1);
-        } else {
-            runUntil(SWEEPS, "1");
         }
+        runFor(40);
         mineUntil("SELECT count(swept_height) FROM network_deposits", "1");
         mineUntil(OPEN, "0");
 
