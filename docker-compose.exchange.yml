@@ -57,6 +57,14 @@ x-traces: &traces
   TRACE_ONE_IN:
   TRACE_MAX_PER_SECOND:
 
+x-healthcheck: &healthcheck
+  test: [CMD-SHELL, 'healthy "$$OWN_HOST" "$$HEALTH_PORT"']
+  interval: 10s
+  timeout: 10s
+  retries: 6
+  # A first start on a busy machine takes its time; whoever is healthy sooner is not waited for.
+  start_period: 300s
+
 x-node: &node
   <<: *process
   depends_on:
@@ -65,13 +73,10 @@ x-node: &node
   deploy: &node-deploy
     resources:
       limits: {cpus: "${NODE_CPUS:-2}", memory: "${NODE_MEMORY:-2g}"}
-  healthcheck: &healthcheck
-    test: [CMD-SHELL, 'healthy "$$OWN_HOST" "$$HEALTH_PORT"']
-    interval: 10s
-    timeout: 10s
-    retries: 6
-    # A first start on a busy machine takes its time; whoever is healthy sooner is not waited for.
-    start_period: 300s
+  healthcheck:
+    <<: *healthcheck
+    # A node that is replaying its log responds with 200 too, but the cluster cannot yet do without another one.
+    test: [CMD-SHELL, 'healthy "$$OWN_HOST" "$$HEALTH_PORT" \"election\":false']
 
 x-node-settings: &node-settings
   <<: *settings

@@ -21,7 +21,12 @@
   uri: {url: "{{ node_health }}", use_proxy: false}
   when: restarted is changed
   register: joined
-  until: joined.status == 200 and joined.json.lastSequence
-    >= ([0] + others.results | selectattr('status', 'eq', 200) | map(attribute='json.lastSequence') | list) | max
+  vars:
+    peers: "{{ others.results | selectattr('status', 'eq', 200) | map(attribute='json') | list }}"
+  until:
+    - joined.status == 200
+    - joined.json.lastSequence >= ([0] + peers | map(attribute='lastSequence') | list) | max
+    # The end of the log may have no events, so a node can have the last sequence while it is still replaying.
+    - not joined.json.election or peers | rejectattr('election') | list == []
   retries: "{{ tries }}"
   delay: 3
