@@ -19,7 +19,8 @@ describe_database() {
     read -r version _ _ _ _ data _ < <(pg_lsclusters --no-header | awk '$2 == "main"')
     unit=postgresql@$version-main
     ! grep --quiet '^disabled.*Patroni' "/etc/postgresql/$version/main/start.conf" || unit=patroni
-    echo "$version $unit $data"
+    # The folder may be a link to another disk, and the restored data belongs there.
+    echo "$version $unit $(realpath --canonicalize-missing "$data")"
 }
 
 # hold_unit UNIT: neither a reboot nor 'provision' can start a masked unit on data that is half replaced.
