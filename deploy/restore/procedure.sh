@@ -105,10 +105,23 @@ confirm() {
 
 scope() { if $with_nodes; then echo 'nodes and PostgreSQL'; else echo "PostgreSQL${until:+ until $until}"; fi; }
 
+# Prints the records of the unfinished restore and of those that were given up before it, if they list any losses.
+records_of_unfinished() {
+    [ -n "$first_scope" ] || return 0
+    sed '/^$/d' "$record/given-up"
+    ! is_done record_losses || echo "$record"
+}
+
+# Such a restore may have replaced the data, in which case a later one no longer sees what the exchange had.
+name_given_up_records() {
+    [ -z "$given_up" ] || printf '%s\n' "More may have been lost by a restore that did not finish. See also:" "$given_up"
+}
+
 begin_restore() {
     restore_id=$(date --utc +%Y%m%d-%H%M%S)
     record=$restores/$restore_id
     mkdir "$record" "$record/done"
+    write_durably "$record/given-up" "$given_up"
     write_durably "$record/request" "$(printf '%s\n' "$requested" "$backup" "$backup_sequence" "$(scope)")"
     # The restore that is given up must not be continued, since this one overwrites what it has prepared.
     [ ! -e "$restores/unfinished" ] || write_durably "$restores/unfinished" "$restore_id"
@@ -123,6 +136,7 @@ read_unfinished() {
 continue_restore() {
     [[ ($requested == "$first_requested" || $requested == "$backup") && $(scope) == "$first_scope" ]] \
         || fail "the restore of $first_scope from $backup is unfinished: repeat its command, or add --start-over"
+    given_up=$(<"$record/given-up")
     say "continuing restore $restore_id of $first_scope from $backup"
 }
 
@@ -223,17 +237,20 @@ start_exchange() {
 }
 
 finish_restore() {
+    local is_clean=true
     in_scratch rm -rf "$scratch"
+    # This can take long, and to repeat an interrupted command must not begin another restore.
+    operator reconcile || is_clean=false
     rm "$restores/unfinished"
     sync "$restores"
     trap - EXIT
     echo "Restored $(scope) from $backup. The old data is kept under names that end in $restore_id."
     if $with_nodes; then
         echo "Tell the customers what is lost: see $record."
+        name_given_up_records
         echo "All markets are halted until you run the operator's command 'admin resume all'."
     fi
-    operator reconcile \
-        || fail "the restore is complete, but its reconciliation is not clean: see 'exchange manual reconciliation'"
+    $is_clean || fail "the restore is complete, but its reconciliation is not clean: see 'exchange manual reconciliation'"
 }
 
 # restore_exchange ARGUMENT...: the command.
@@ -258,8 +275,10 @@ restore_exchange() {
             fail "an unfinished restore may have changed the nodes, so --postgres-only cannot take its place"
         fi
         check_backup
+        given_up=$(records_of_unfinished)
         if $with_nodes; then
             list_losses "$restores/check"
+            name_given_up_records
         else
             echo "The ledger catches up from the journal. Later changes to log-ins, address books and webhooks are lost."
         fi

@@ -1,0 +1,84 @@
+package io.unidatum.exchange.cli.operator.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how the restore command continues. The tests of hosts and containers run it on a real exchange. */
+class RestoreProcedureTest {
+    private static final Path SCRIPTS = Path.of("../../deploy/restore").toAbsolutePath();
+    private static final Path STAND_IN = Path.of("src/test/resources/restore-stand-in.sh");
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void createFolders() throws IOException {
+        setSequence("backup", 10);
+        setSequence("node", 20);
+        setSequence("postgres", 20);
+    }
+
+    @Test
+    void shouldNotReplaceTheDataAgainAfterAnInterruptedReconciliation() throws Exception {
+        restore(Map.of("KILL_AT", "reconcile"));
+        setSequence("node", 15);
+
+        final String output = restore(Map.of());
+
+        assertThat(output).contains("continuing restore", "Restored nodes and PostgreSQL");
+        assertThat(folder.resolve("node/sequence")).hasContent("15");
+        assertThat(folder.resolve("restores/unfinished")).doesNotExist();
+    }
+
+    @Test
+    void shouldFinishAlthoughTheReconciliationIsNotClean() throws Exception {
+        assertThat(restore(Map.of("FAIL_AT", "reconcile"))).contains("its reconciliation is not clean");
+        assertThat(folder.resolve("restores/unfinished")).doesNotExist();
+    }
+
+    @Test
+    void shouldNameTheLossesOfEveryRestoreThatWasGivenUp() throws Exception {
+        restore(Map.of("FAIL_AT", "settlement"));
+        final Path first = unfinishedRecord();
+        restore(Map.of("FAIL_AT", "settlement"), "--start-over");
+        final Path second = unfinishedRecord();
+
+        final String check = restore(Map.of(), "--check");
+        final String output = restore(Map.of(), "--start-over");
+
+        assertThat(first.resolve("lost.txt")).content().contains("sequence 20");
+        assertThat(check).contains(first + "\n", second + "\n");
+        assertThat(output.substring(output.indexOf("Tell the customers"))).contains(first + "\n", second + "\n");
+    }
+
+    private void setSequence(final String name, final int sequence) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve(name)).resolve("sequence"), sequence + "\n");
+    }
+
+    private Path unfinishedRecord() throws IOException {
+        final Path restores = folder.toRealPath().resolve("restores");
+        return restores.resolve(Files.readString(restores.resolve("unfinished")).strip());
+    }
+
+    private String restore(final Map<String, String> faults, final String... options) throws Exception {
+        final String script = STAND_IN.toAbsolutePath().toString();
+        final ProcessBuilder builder = new ProcessBuilder("bash", script, "latest", "--yes");
+        builder.command().addAll(List.of(options));
+        builder.environment().put("RESTORE_SCRIPTS", SCRIPTS.toString());
+        builder.environment().putAll(faults);
+        builder.directory(folder.toFile()).redirectErrorStream(true);
+        final Process shell = builder.start();
+        final String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+        shell.waitFor();
+        return output;
+    }
+}
