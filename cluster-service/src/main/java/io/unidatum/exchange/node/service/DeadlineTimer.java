@@ -1,7 +1,9 @@
 package io.unidatum.exchange.node.service;
 
 import io.aeron.cluster.service.Cluster;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -15,6 +17,10 @@ import org.agrona.concurrent.IdleStrategy;
  * module reads a timer event from the log, it cancels the timer with that id or, if there is none, the next one to be
  * scheduled. Without the rescheduling, a follower would lose a timer that was set between a firing and its event. For
  * the same reason, the timer is never cancelled.
+ *
+ * <p>If a firing leaves work that is already due, as a slice of a large cancel does, the timer rests before the next.
+ * The state machine cancels orders several times faster than the journal's readers apply the events. Without the rest,
+ * the responses and market data of all other markets would queue behind those events.
  */
 final class DeadlineTimer {
     static final long CORRELATION_ID = 1;
@@ -24,19 +30,30 @@ final class DeadlineTimer {
 
     private static final long NOT_SET = Long.MAX_VALUE;
 
+    /** The rest is a multiple of the time that the work took, so that it suits slow and busy machines too. */
+    static final int REST_PER_WORK = 8;
+
+    /** Bounds the delay of other deadlines if no command arrives, and the effect of a pause of the process. */
+    static final long MAX_REST_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final Cluster cluster;
+    private final EpochNanoClock clock;
     private final LongSupplier nextDeadline;
     /** The deadline that this node last scheduled. It may differ between nodes. */
     private long setTo = NOT_SET;
 
-    DeadlineTimer(final Cluster cluster, final LongSupplier nextDeadline) {
+    private long restEndNs;
+
+    /** {@code clock} is the one from which this node takes the cluster time when it leads. */
+    DeadlineTimer(final Cluster cluster, final EpochNanoClock clock, final LongSupplier nextDeadline) {
         this.cluster = cluster;
+        this.clock = clock;
         this.nextDeadline = nextDeadline;
     }
 
-    /** Ensures that the timer fires no later than the next deadline. Call whenever the state may have changed. */
+    /** Ensures that the timer fires by the next deadline, unless it rests. Call when the state may have changed. */
     void update() {
-        final long deadline = nextDeadline.getAsLong();
+        final long deadline = nextFiring();
         if (deadline < setTo) {
             set(deadline);
         }
@@ -45,12 +62,24 @@ final class DeadlineTimer {
     /** Schedules any pending deadline again, because a new leader or a restored node may not have the timer. */
     void renew() {
         setTo = NOT_SET;
+        restEndNs = 0;
         update();
     }
 
-    /** Reschedules the timer after it has fired and the due work has been done. */
-    void onFired() {
-        set(Math.min(nextDeadline.getAsLong(), FAR_FUTURE));
+    /**
+     * Reschedules the timer after it has fired and the state machine has done its work.
+     *
+     * @param stateTimeNs the state machine's time.
+     * @param workNs how long the work took.
+     */
+    void onFired(final long stateTimeNs, final long workNs) {
+        final boolean isWorkLeft = nextDeadline.getAsLong() <= stateTimeNs;
+        restEndNs = isWorkLeft ? clock.nanoTime() + Math.min(REST_PER_WORK * workNs, MAX_REST_NS) : 0;
+        set(Math.min(nextFiring(), FAR_FUTURE));
+    }
+
+    private long nextFiring() {
+        return Math.max(nextDeadline.getAsLong(), restEndNs);
     }
 
     private void set(final long deadline) {

@@ -106,7 +106,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
-            timer = new DeadlineTimer(cluster, machine::nextDeadline);
+            timer = new DeadlineTimer(cluster, ctx.clock(), machine::nextDeadline);
             if (snapshotImage != null) {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
                 ctx.snapshots().tracker().onLoaded(cluster.logPosition(), machine.lastSequence(), hash);
@@ -192,9 +192,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
         }
         try {
             isQueryable = false;
+            final long beginNs = System.nanoTime();
             machine.onTimer(timestamp);
             recordExecuted();
-            timer.onFired();
+            timer.onFired(machine.time(), System.nanoTime() - beginNs);
         } catch (final RuntimeException | Error ex) {
             throw failed(ex);
         }
