@@ -20,10 +20,10 @@
   loop:
     - check: Patroni
       holds: "{{ versions.patroni | regex_search(series) in patroni_versions | map('string') | list }}"
-      problem: Patroni {{ versions.patroni or '(no package)' }} is not supported, only {{ patroni_versions | join(' and ') }}
+      problem: Patroni {{ versions.patroni or '(no package, or apt-get update failed)' }} is not supported, only {{ patroni_versions | join(' and ') }}
     - check: etcd
       holds: "{{ versions.etcd | regex_search(series) in etcd_versions | map('string') | list }}"
-      problem: etcd {{ versions.etcd or '(no package)' }} is not supported, only {{ etcd_versions | join(' and ') }}
+      problem: etcd {{ versions.etcd or '(no package, or apt-get update failed)' }} is not supported, only {{ etcd_versions | join(' and ') }}
     - check: PostgreSQL
       holds: "{{ servers | length == 1 }}"
       problem: The hosts have different versions of PostgreSQL ({{ servers | join(', ') }}), which cannot replicate
