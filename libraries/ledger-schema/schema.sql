@@ -886,11 +886,13 @@ CREATE TABLE chain_scan (
   next_height bigint NOT NULL,
   last_hash text,
   updated_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  unserved_height bigint,
   PRIMARY KEY (chain),
   CHECK (next_height >= 0)
 );
 COMMENT ON TABLE chain_scan IS 'How far blocks have been looked through for deposits; moved with what was found';
 COMMENT ON COLUMN chain_scan.last_hash IS 'Hash of the block before: the next one must name it; null: not checked';
+COMMENT ON COLUMN chain_scan.unserved_height IS 'The newest block that the node did not serve, until all deposit addresses have been searched for what it paid them';
 
 CREATE TABLE counter_accounts (
   account_id bigint NOT NULL,
@@ -1299,6 +1301,15 @@ COMMENT ON TABLE network_coins IS 'On Bitcoin: coins of deposit addresses and wa
 COMMENT ON COLUMN network_coins.coin_id IS 'TRANSACTION:OUTPUT';
 COMMENT ON COLUMN network_coins.account_id IS '0: the wallet that pays withdrawals; -1: the cold address';
 
+CREATE TABLE network_cold_transactions (
+  network text NOT NULL,
+  transaction_id text NOT NULL,
+  raw bytea NOT NULL,
+  PRIMARY KEY (network, transaction_id)
+);
+COMMENT ON TABLE network_cold_transactions IS 'On Bitcoin: transactions that paid the cold address. Those that are missing here are read from a node''s blocks';
+COMMENT ON COLUMN network_cold_transactions.raw IS 'The serialized transaction, without its witness';
+
 CREATE TABLE network_deposits (
   deposit_id bytea NOT NULL,
   network text NOT NULL,
@@ -1318,6 +1329,7 @@ CREATE TABLE network_deposits (
   seen_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
   missing_units numeric(78,0) NOT NULL DEFAULT 0,
   seal bytea,
+  is_measured boolean NOT NULL DEFAULT false,
   PRIMARY KEY (deposit_id),
   CHECK (amount >= 0),
   CHECK (decision = ANY (ARRAY['accepted'::text, 'waiting'::text, 'refused'::text])),
@@ -1332,6 +1344,7 @@ CREATE INDEX network_deposits_recent ON network_deposits USING btree (network, b
 CREATE INDEX network_deposits_swept ON network_deposits USING btree (network, swept_height);
 CREATE INDEX network_deposits_transaction ON network_deposits USING btree (transaction_id);
 CREATE INDEX network_deposits_uncredited ON network_deposits USING btree (account_id, seen_at) WHERE state <> 'credited'::text;
+CREATE INDEX network_deposits_unmeasured ON network_deposits USING btree (network, block_height) WHERE state = 'small'::text AND NOT is_measured;
 CREATE INDEX network_deposits_unswept ON network_deposits USING btree (network, account_id, asset) WHERE state = 'credited'::text AND swept_height IS NULL;
 COMMENT ON TABLE network_deposits IS 'What addresses got of an asset, one row for each transaction';
 COMMENT ON COLUMN network_deposits.deposit_id IS 'SHA-256 of chain, transaction, address and asset; its id in the books';
@@ -1343,6 +1356,7 @@ COMMENT ON COLUMN network_deposits.decision IS 'Of the operator''s checks; only 
 COMMENT ON COLUMN network_deposits.swept_height IS 'By which block it had left its address for a wallet';
 COMMENT ON COLUMN network_deposits.missing_units IS 'The part of units that nodes reported but that the address''s balance does not back; it is never credited';
 COMMENT ON COLUMN network_deposits.seal IS 'Proves to the ledger adapter that it read this deposit from a node itself';
+COMMENT ON COLUMN network_deposits.is_measured IS 'Whether missing_units was determined while the state was small';
 
 CREATE TABLE network_doubts (
   network text NOT NULL,
@@ -1360,7 +1374,7 @@ CREATE INDEX network_doubts_open ON network_doubts USING btree (network, block_h
 COMMENT ON TABLE network_doubts IS 'Transactions that are set aside, by block; a row is deleted once all nodes agree';
 COMMENT ON COLUMN network_doubts.reason IS 'Why the first of the transactions is set aside';
 COMMENT ON COLUMN network_doubts.attempts IS 'How often the block has been read again';
-COMMENT ON COLUMN network_doubts.dismissed_by IS 'The operators who have ended the retries and the alert';
+COMMENT ON COLUMN network_doubts.dismissed_by IS 'Who has ended the retries: the exchange, after a day in which no balance called for them, or earlier two operators';
 
 CREATE TABLE network_flows (
   network text NOT NULL,
@@ -1424,6 +1438,24 @@ COMMENT ON COLUMN network_scans.first_hash IS 'Hash of the chain''s first block:
 COMMENT ON COLUMN network_scans.next_height IS 'May be set back to have blocks read again: nothing is credited twice';
 COMMENT ON COLUMN network_scans.payments_from IS 'The vault''s payments with lower numbers are certain, and in the books';
 
+CREATE TABLE network_sweep_delays (
+  network text NOT NULL,
+  account_id bigint NOT NULL,
+  asset text NOT NULL,
+  is_needed boolean NOT NULL,
+  units numeric(78,0) NOT NULL,
+  failures integer NOT NULL,
+  sweeps integer NOT NULL,
+  retry_at timestamp with time zone NOT NULL,
+  blocker text,
+  PRIMARY KEY (network, account_id, asset, is_needed)
+);
+COMMENT ON TABLE network_sweep_delays IS 'Deposit addresses whose next sweep has to wait. Deleting a row ends its delay';
+COMMENT ON COLUMN network_sweep_delays.is_needed IS 'Whether a withdrawal waited for the sweep. Such attempts count apart';
+COMMENT ON COLUMN network_sweep_delays.units IS 'The unswept amount. The row no longer applies once that has changed';
+COMMENT ON COLUMN network_sweep_delays.failures IS 'Attempts since the last sweep that was sent';
+COMMENT ON COLUMN network_sweep_delays.sweeps IS 'Sweeps that were sent. Each further one tries the next wallet';
+
 CREATE TABLE network_totals (
   network text NOT NULL,
   asset text NOT NULL,
@@ -1440,6 +1472,41 @@ CREATE TABLE network_totals (
 COMMENT ON TABLE network_totals IS 'Checkpoints: sums of network_flows and network_deposits up to a block, in their units. May be emptied at any time';
 COMMENT ON COLUMN network_totals.unbooked IS 'Deposits that are marked as credited, but are not in the table deposits';
 COMMENT ON COLUMN network_totals.withdrawn IS 'Completed withdrawals, in asset units, 10^-8';
+
+CREATE TABLE network_transactions (
+  network text NOT NULL,
+  transaction_id text NOT NULL,
+  payment bigint NOT NULL,
+  version integer NOT NULL,
+  wallet integer NOT NULL,
+  nonce bigint NOT NULL,
+  recipient text,
+  asset text,
+  units numeric(78,0),
+  omits boolean NOT NULL,
+  gas bigint NOT NULL,
+  max_fee numeric(78,0) NOT NULL,
+  priority_fee numeric(78,0) NOT NULL,
+  raw text NOT NULL,
+  signed_ms bigint NOT NULL,
+  outcome text NOT NULL,
+  reason text,
+  refusals integer NOT NULL,
+  closed_at timestamp with time zone,
+  PRIMARY KEY (network, transaction_id),
+  CHECK (outcome = ANY (ARRAY['TAKEN'::text, 'UNDERPRICED'::text, 'CONFLICTING'::text, 'UNFUNDED'::text, 'UNKNOWN'::text, 'REFUSED'::text]))
+);
+CREATE INDEX network_transactions_cancelled ON network_transactions USING btree (network, recipient) WHERE omits;
+CREATE INDEX network_transactions_closed ON network_transactions USING btree (network, closed_at);
+CREATE INDEX network_transactions_payment ON network_transactions USING btree (network, payment);
+COMMENT ON TABLE network_transactions IS 'Signed transactions, until a day after their payment is closed';
+COMMENT ON COLUMN network_transactions.payment IS 'The vault''s number, or below 0 for a sweep. Its versions conflict, so the network takes one at most';
+COMMENT ON COLUMN network_transactions.wallet IS 'The paying wallet; for a sweep, minus the id of the account';
+COMMENT ON COLUMN network_transactions.recipient IS 'With asset and units: NULL if the payment is for withdrawals';
+COMMENT ON COLUMN network_transactions.omits IS 'Whether this version leaves out an output of the payment';
+COMMENT ON COLUMN network_transactions.gas IS 'On Bitcoin the size in vB, and max_fee is per vB';
+COMMENT ON COLUMN network_transactions.outcome IS 'With reason: what the nodes said to its last broadcast';
+COMMENT ON COLUMN network_transactions.refusals IS 'Broadcasts in a row that every node refused, counted up to 3';
 
 CREATE TABLE opening_balances (
   account_id bigint NOT NULL,
