@@ -315,7 +315,7 @@ public final class ExchangeStateMachine {
     }
 
     /**
-     * The cluster time, in ns, by which the host must call {@link #onTimer}, or Long.MAX_VALUE if nothing is scheduled.
+     * The cluster time, in ns, from which a call of {@link #onTimer} is due, or Long.MAX_VALUE if nothing is scheduled.
      */
     public long nextDeadline() {
         return state.purges.isEmpty() ? state.deadlines.next() : state.time;
