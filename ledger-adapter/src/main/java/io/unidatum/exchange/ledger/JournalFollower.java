@@ -48,9 +48,9 @@ final class JournalFollower implements Agent, JournalHandler {
     private long commandEvents;
     private int lastTemplateId;
     private boolean mayEndBatch = true;
-    private boolean isFull;
+    private boolean isWaitingForWriter;
     private long handedOverNs;
-    private long fullSinceNs;
+    private long waitingSinceNs;
     private long openedAtNs;
     private boolean isWaitReported;
     private volatile JournalSource.Feed feed;
@@ -172,9 +172,15 @@ final class JournalFollower implements Agent, JournalHandler {
         if (mayEndBatch) {
             decListener.onComplete(lastSequence);
         }
-        if (mayEndBatch && batch.rows() >= maxBatchRows) {
+        if (isFull()) {
             tryHandOver();
         }
+    }
+
+    /** A batch may end only at some frames, and a poll need not end at one. Reading on would let the batch grow. */
+    @Override
+    public boolean isFull() {
+        return mayEndBatch && batch.rows() >= maxBatchRows;
     }
 
     @Override
@@ -222,13 +228,13 @@ final class JournalFollower implements Agent, JournalHandler {
             return 0;
         }
         int work = tryHandOver() ? 1 : 0;
-        if (mayEndBatch && batch.rows() >= maxBatchRows) {
+        if (isFull()) {
             // Seal while waiting, so that the writer is not delayed by it later.
             batch.seal();
             waitForWriter();
             return work;
         }
-        isFull = false;
+        isWaitingForWriter = false;
         if (feed == null) {
             open(received);
         }
@@ -277,10 +283,10 @@ final class JournalFollower implements Agent, JournalHandler {
 
     private void waitForWriter() {
         final long nowNs = clock.nanoTime();
-        if (!isFull) {
-            isFull = true;
-            fullSinceNs = nowNs;
-        } else if (feed != null && nowNs - fullSinceNs > PAUSE_AFTER_NS) {
+        if (!isWaitingForWriter) {
+            isWaitingForWriter = true;
+            waitingSinceNs = nowNs;
+        } else if (feed != null && nowNs - waitingSinceNs > PAUSE_AFTER_NS) {
             LOGGER.info("event=journal_pause sequence={} message=\"waiting for PostgreSQL\"", received.sequence());
             paused = true;
             closeFeed();

@@ -70,6 +70,39 @@ class LargeCommandRowsTest {
     }
 
     @Test
+    void shouldStopReadingAtAFullBatchThoughNoPollEndsWithACommand() throws SQLException {
+        final int orders = 5_000;
+        final int ordersPerSlice = 2 * EVENTS_PER_FRAME;
+        for (int id = 1; id <= orders; id++) {
+            script.accepted(id, ACCOUNT, MARKET, Side.SELL, 1, 1, orders - id, id, "")
+                    .end();
+        }
+        try (StepwiseLedger ledger = start()) {
+            ledger.catchUp(journal);
+            final long before = journal.end().sequence();
+            // Polls and slices have two frames each, and the first command puts them out of step.
+            journal.framesPerPoll(2);
+            script.rested(1, MARKET, Side.SELL, 1, 1).end();
+            for (int id = 1; id <= orders; id++) {
+                script.cancelled(id, ACCOUNT, MARKET, Side.SELL, CancelReason.OPERATOR, id, orders - id);
+                if (id % EVENTS_PER_FRAME == 0) {
+                    script.frame(id % ordersPerSlice == 0 || id == orders);
+                }
+            }
+
+            // The writer does not run, as if PostgreSQL were slow.
+            for (int poll = 0; poll < journal.frames().size(); poll++) {
+                ledger.follower.doWork();
+            }
+            assertThat(ledger.received() - before).isLessThanOrEqualTo(2L * (context.maxBatchRows + ordersPerSlice));
+
+            ledger.catchUp(journal);
+        }
+        assertThat(number("SELECT count(*) FROM orders WHERE cancel_reason IS NULL"))
+                .isZero();
+    }
+
+    @Test
     void shouldNotSeparateAnOrderFromItsTerms() throws SQLException {
         context.maxBatchRows = 1;
         try (StepwiseLedger ledger = start()) {

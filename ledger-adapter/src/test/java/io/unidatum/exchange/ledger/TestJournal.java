@@ -90,7 +90,10 @@ final class TestJournal implements JournalSource {
         @Override
         public int poll() {
             int work = 0;
-            while (fault == null && work < framesPerPoll && next < Math.min(limit, frames.size())) {
+            while (fault == null
+                    && work < framesPerPoll
+                    && !handler.isFull()
+                    && next < Math.min(limit, frames.size())) {
                 final Frame frame = frames.get(next);
                 if (!frame.before.equals(point)) {
                     fault = new JournalFault(JournalFault.Kind.DIVERGED, 0, "the frame does not follow.");

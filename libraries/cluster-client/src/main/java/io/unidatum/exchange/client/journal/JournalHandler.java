@@ -37,6 +37,14 @@ public interface JournalHandler {
     void onFrameEnd(long lastSequence, long position, long chainHash);
 
     /**
+     * Whether the handler has no room for another frame. The reader asks before each one, and leaves it for a later
+     * duty cycle, so a handler can stop at the frame of its choice.
+     */
+    default boolean isFull() {
+        return false;
+    }
+
+    /**
      * Returns the point up to which the handler stored data in earlier runs, which may be after the start point. The
      * reader calls this once, and stops if the leader's history ends before that point.
      */

@@ -35,6 +35,11 @@ final class JournalMerge {
         return lastFrameTime;
     }
 
+    /** Whether feeds must keep their next frame back; see {@link JournalHandler#isFull}. */
+    boolean isFull() {
+        return handler.isFull();
+    }
+
     /**
      * Processes a feed's next frame.
      *

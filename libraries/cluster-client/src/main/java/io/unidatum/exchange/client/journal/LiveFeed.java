@@ -48,6 +48,9 @@ final class LiveFeed implements ControlledFragmentHandler {
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (merge.isFull()) {
+            return Action.ABORT;
+        }
         final FrameChain delivered = merge.delivered();
         if (length < LiveFrameLayout.HEADER_LENGTH || !delivered.isPositionKnown()) {
             return Action.CONTINUE;

@@ -432,6 +432,9 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     }
 
     private Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (merge.isFull()) {
+            return Action.ABORT;
+        }
         try {
             if ((header.flags() & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED) {
                 throw new JournalStopException(

@@ -11,6 +11,7 @@ final class CollectedEvents implements JournalHandler {
     private final long startAfter;
     private long sequence;
     private volatile JournalPoint point;
+    private long capacity = Long.MAX_VALUE;
     private RuntimeException failure;
 
     CollectedEvents(final long startAfter) {
@@ -21,6 +22,16 @@ final class CollectedEvents implements JournalHandler {
 
     void failOnNext(final RuntimeException ex) {
         failure = ex;
+    }
+
+    /** Sets the number of events from which on the handler is full. */
+    void capacity(final long events) {
+        capacity = events;
+    }
+
+    @Override
+    public boolean isFull() {
+        return count() >= capacity;
     }
 
     long count() {

@@ -103,6 +103,28 @@ class JournalReaderTest {
     }
 
     @Test
+    void shouldKeepFramesBackWhileTheHandlerIsFull() throws IOException {
+        final TestMember member = member(0);
+        member.startJournal(0);
+        final TestFrames frames = new TestFrames();
+        for (int i = 0; i < 40; i++) {
+            frames.next(10, 7);
+            member.append(frames);
+        }
+        member.awaitRecorded();
+        final CollectedEvents events = new CollectedEvents(0);
+        events.capacity(30);
+        read(events, JournalPoint.START, 1);
+
+        stepUntil(events::isFull);
+        reader.doWork();
+        assertThat(events.count()).isEqualTo(30);
+
+        events.capacity(Long.MAX_VALUE);
+        stepUntil(() -> events.point().equals(frames.point()));
+    }
+
+    @Test
     void shouldResumeAtTheEndAndFollow() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
