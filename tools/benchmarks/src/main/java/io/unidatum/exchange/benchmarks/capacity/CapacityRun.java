@@ -16,6 +16,7 @@ import java.util.List;
 /** Takes one exchange through the drill's steps. A step ends when all nodes and readers have caught up with it. */
 final class CapacityRun {
     private static final String OPEN_ORDERS = "SELECT count(*) FROM orders WHERE status IN (1, 2)";
+    private static final List<Long> TEST_ACCOUNTS = List.of(1001L, 1002L);
 
     private final RunningExchange exchange;
     private final Size size;
@@ -64,6 +65,7 @@ final class CapacityRun {
         }
         Heaps.measure(exchange, results);
 
+        makeRoomForTheProbe();
         undisturbed("cancel_all", this::cancelAll);
         expectOpenOrders("at the end", 0);
         results.check("every WebSocket shows the empty book", audience.awaitEmptyBooks());
@@ -94,12 +96,25 @@ final class CapacityRun {
         }
     }
 
+    /** Empties the probe's market, and allows the position that its orders could create. The limits are exhausted. */
+    private void makeRoomForTheProbe() {
+        for (final long account : TEST_ACCOUNTS) {
+            results.expect(
+                    "account " + account + " cancels its orders",
+                    200,
+                    exchange.trader(account).cancelAllAsync().join().status());
+        }
+        final long positions = size.limits().get(Resource.POSITIONS) + 1;
+        exchange.run(0, "admin", "capacity", "--positions=" + positions, "--force", "--reason=capacity drill");
+    }
+
     /** Cancels all orders, and measures how long that delays an order in a market that has none to cancel. */
     private void cancelAll() throws Exception {
         try (Probe probe = new Probe(exchange)) {
             results.time("cancel_command", () -> System.out.println(exchange.run(0, "admin", "mass-cancel", "all")));
             observer.awaitReaders();
             results.figure("cancel_pause", probe.longestPauseMs(), "ms");
+            results.check("every order of another market succeeds during the cancel", probe.errors());
         }
     }
 
