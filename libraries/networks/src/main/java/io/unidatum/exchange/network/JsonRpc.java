@@ -156,7 +156,7 @@ public final class JsonRpc {
         try {
             call(method, transaction);
         } catch (final NodeException ex) {
-            if (ex.kind() != Kind.ERROR) {
+            if (ex.kind() != Kind.ERROR && ex.kind() != Kind.DECLINED) {
                 throw ex;
             }
             if (ex.rpcError().flatMap(RpcError::rejection).equals(Optional.of(Broadcast.Outcome.TAKEN))) {
@@ -167,7 +167,8 @@ public final class JsonRpc {
             if (!found.succeeded() || found.result().isEmpty()) {
                 // A slow rejection was not repeated. If the node answers the lookup, it objects to this transaction.
                 final boolean isWorking = found.succeeded() || found.failure().isDefinite();
-                throw isWorking && ex.isUnrecognised(method) ? ex.asPermanent() : ex;
+                final boolean isUnexplained = ex.kind() == Kind.DECLINED || ex.isUnrecognised(method);
+                throw isWorking && isUnexplained ? ex.asPermanent() : ex;
             }
         }
     }
@@ -176,7 +177,7 @@ public final class JsonRpc {
      * Probes the node after a failure. A dropped batch is not probed: some nodes disconnect when a batch is too long.
      */
     private void checkAlive(final NodeException failure, final int size, final RpcCall probe) throws NodeException {
-        if (failure.kind() == Kind.TIMEOUT || failure.kind() == Kind.UNAVAILABLE && size == 1) {
+        if (failure.kind() == Kind.TIMEOUT || failure.isUnserved() && size == 1) {
             if (probe == null) {
                 throw failure;
             }

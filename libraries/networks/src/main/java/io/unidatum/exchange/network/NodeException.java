@@ -18,6 +18,8 @@ public final class NodeException extends IOException {
     public enum Kind {
         /** The connection failed, the node returned an HTTP error, or it is not ready. */
         UNAVAILABLE,
+        /** The node, or a proxy before it, declined the request with an HTTP status and no JSON-RPC error. */
+        DECLINED,
         /** The response was not complete by the deadline. */
         TIMEOUT,
         /** The node's rate limit was exceeded. */
@@ -83,7 +85,7 @@ public final class NodeException extends IOException {
 
     /** Whether the node gave no response, so that the next request would probably wait just as long. */
     public boolean isOutage() {
-        return kind == Kind.UNAVAILABLE || kind == Kind.TIMEOUT || kind == Kind.RATE_LIMITED;
+        return isUnserved() || kind == Kind.TIMEOUT || kind == Kind.RATE_LIMITED;
     }
 
     public Kind kind() {
@@ -98,6 +100,11 @@ public final class NodeException extends IOException {
     /** Whether the response exceeds our size limit or the node's. */
     public boolean isTooLarge() {
         return kind == Kind.TOO_LARGE || error != null && error.isSizeLimit();
+    }
+
+    /** Whether the request failed at once, below JSON-RPC. An expired API key is declined like a filtered payment. */
+    boolean isUnserved() {
+        return kind == Kind.UNAVAILABLE || kind == Kind.DECLINED;
     }
 
     boolean isUnrecognised(final String method) {

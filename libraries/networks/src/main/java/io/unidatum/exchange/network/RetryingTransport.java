@@ -51,7 +51,7 @@ record RetryingTransport(RpcTransport transport) {
      * response to a batch, since that is how some nodes reject a long one.
      */
     private static boolean isWorthRepeating(final NodeException failure, final int size) {
-        return failure.kind() == Kind.UNAVAILABLE || failure.kind() == Kind.MALFORMED && size == 1;
+        return failure.isUnserved() || failure.kind() == Kind.MALFORMED && size == 1;
     }
 
     /** Returns the reply that stands unless a later attempt succeeds. {@code earlier} is null after the first. */

@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Sends one JSON-RPC request within the node's budget, and parses the response as it arrives. Thread safe. */
@@ -34,6 +35,9 @@ final class RpcTransport {
     private static final int PAYLOAD_TOO_LARGE = 413;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_QUOTED = 200;
+
+    /** The statuses with which a provider's filter may decline one request while it serves the others. */
+    private static final Set<Integer> DECLINING = Set.of(400, 403, 422, 451);
 
     /**
      * During a longer back-off, calls fail immediately instead of waiting, so that the health report shows the problem.
@@ -148,7 +152,7 @@ final class RpcTransport {
         if (status == PAYLOAD_TOO_LARGE) {
             throw failure(responses, Kind.TOO_LARGE);
         }
-        final Kind unexpected = status == OK ? Kind.MALFORMED : Kind.UNAVAILABLE;
+        final Kind unexpected = withoutReply(status);
         final Map<Integer, Envelope<T>> envelopes;
         try (JsonParser parser = MAPPER.createParser(body)) {
             envelopes = envelopes(parser, reader, calls.size());
@@ -173,6 +177,14 @@ final class RpcTransport {
             replies.add(reply(call, envelope, calls.size() > 1));
         }
         return replies;
+    }
+
+    /** Classifies a response that contains no JSON-RPC reply. */
+    private static Kind withoutReply(final int status) {
+        if (status == OK) {
+            return Kind.MALFORMED;
+        }
+        return DECLINING.contains(status) ? Kind.DECLINED : Kind.UNAVAILABLE;
     }
 
     private <T> Reply<T> reply(final RpcCall call, final Envelope<T> envelope, final boolean isInBatch)

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonRpcTest {
@@ -133,6 +134,27 @@ class JsonRpcTest {
                 .containsExactly(7, null, 7);
         assertThatThrownBy(() -> node().tryAll(JsonParser::getIntValue, calls, RpcCall.of("heavy")))
                 .hasMessageContaining("HTTP 504");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400, 200, PERMANENT",
+        "403, 200, PERMANENT",
+        "451, 200, PERMANENT",
+        "403, 403, PASSING",
+        "503, 200, PASSING"
+    })
+    void shouldTellAFilteredBroadcastFromANodeThatServesNothing(
+            final int broadcastStatus, final int lookupStatus, final ReplyClass expected) {
+        server.createContext("/path-key", exchange -> {
+            final boolean isBroadcast =
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("send");
+            final int status = isBroadcast ? broadcastStatus : lookupStatus;
+            write(exchange, status, status == 200 ? "{\"result\":null}" : "<html>");
+        });
+        assertThatThrownBy(() -> node().send("eth_sendRawTransaction", "0x00", RpcCall.of("lookup")))
+                .isInstanceOfSatisfying(
+                        NodeException.class, ex -> assertThat(ex.replyClass()).isEqualTo(expected));
     }
 
     private void assertRefused(final String why) {
