@@ -151,7 +151,7 @@ final class HeldActions implements Runnable, UsesRunningSettings {
         String effect(final HeldItem.Kind kind) {
             return switch (kind) {
                 case DEPOSIT -> "It is not credited, and stays at its address";
-                case WITHDRAWAL -> "It fails, and its money is available again";
+                case WITHDRAWAL -> "It fails and is refunded, unless a payment that was already signed is mined first";
                 case BLOCK -> "It is no longer retried";
                 case PAUSE -> throw new UserError("a pause cannot be rejected: it lasts until it is released");
             };
