@@ -29,7 +29,7 @@ final class BlockSearch {
      * Where a payment may be.
      *
      * @param from the first block to search.
-     * @param lastInDoubt the last block that can contain a payment that the records lack.
+     * @param lastInDoubt the last block that can contain a payment that the records lack; -1 if none can.
      * @param wallets the addresses that can have made it.
      */
     record Scope(long from, long lastInDoubt, List<String> wallets) {}

@@ -68,7 +68,7 @@ final class DecoinPayouts {
         this.transfers = transfers;
         this.open = open;
         this.commands = commands;
-        history = new PayoutHistory(transfers, context.retryMs);
+        history = new PayoutHistory(context, transfers);
         refused = new RefusedPayouts(transfers, context.retryMs);
     }
 

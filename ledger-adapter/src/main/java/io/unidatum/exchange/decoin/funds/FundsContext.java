@@ -68,6 +68,9 @@ public final class FundsContext {
     /** The time that a withdrawal may wait before the health report shows the reason. */
     public long timeoutMs = 30_000;
 
+    /** The most by which the cluster's clock is assumed to be ahead of this host's. */
+    long clockSkewMs = 60_000;
+
     /** The operator's screening program, which is called before a withdrawal is paid. */
     public OperatorChecks checks = OperatorChecks.none();
 

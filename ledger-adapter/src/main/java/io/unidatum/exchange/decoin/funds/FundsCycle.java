@@ -52,7 +52,7 @@ final class FundsCycle implements FundsWork {
         final OpenItems open = new OpenItems(OPEN, context.pollMs, context.sweepMinimum);
         scanner = new ChainScanner(context, transfers);
         credits = new DepositCredits(context, transfers, open, deposits);
-        history = new PayoutHistory(transfers, context.retryMs);
+        history = new PayoutHistory(context, transfers);
         checks = new WithdrawalChecks(
                 context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, open, context.pollMs);
         payouts = new DecoinPayouts(context, transfers, open, failures);

@@ -35,6 +35,8 @@ final class PayoutHistory {
 
     private static final String WAS_ATTEMPTED =
             "SELECT EXISTS (SELECT FROM withdrawal_payouts WHERE withdrawal_id = ?)";
+    private static final String WAS_REQUESTED_AFTER =
+            "SELECT extract(epoch FROM requested_at) * 1000 > ? FROM withdrawals WHERE withdrawal_id = ?";
     private static final String WALLETS = "SELECT address FROM settlement_wallets WHERE kind <> 'deposit'";
 
     /** The node has mined what was pending at a session's start within this many blocks, of 2,000 transfers each. */
@@ -45,9 +47,13 @@ final class PayoutHistory {
     private final Map<String, Failure> failures = new HashMap<>();
     private final long retryMs;
 
-    PayoutHistory(final TransferService transfers, final long retryMs) {
+    /** No earlier session has seen a withdrawal that was requested after this time. */
+    private final long unseenAfterMs;
+
+    PayoutHistory(final FundsContext context, final TransferService transfers) {
         this.transfers = transfers;
-        this.retryMs = retryMs;
+        retryMs = context.retryMs;
+        unseenAfterMs = System.currentTimeMillis() + context.clockSkewMs;
     }
 
     /** Polls the check, and returns true if it found no unrecorded transfer. The result is not cached. */
@@ -126,14 +132,21 @@ final class PayoutHistory {
         }
     }
 
-    /** Only an earlier session can have made a payment that the records lack, but a failed one can be mined later. */
     private BlockSearch.Scope scope(final Connection connection, final long withdrawalId) throws SQLException {
         return new BlockSearch.Scope(
                 Sql.number(connection, EARLIER_BLOCK, transfers.chain(), withdrawalId),
-                Sql.is(connection, WAS_ATTEMPTED, withdrawalId)
-                        ? Long.MAX_VALUE
-                        : transfers.firstHeight() + BACKLOG_BLOCKS,
+                lastInDoubt(connection, withdrawalId),
                 Sql.list(connection, WALLETS, row -> row.getString(1)));
+    }
+
+    /** Only an earlier session can have made a payment that the records lack, but a failed one can be mined later. */
+    private long lastInDoubt(final Connection connection, final long withdrawalId) throws SQLException {
+        if (Sql.is(connection, WAS_ATTEMPTED, withdrawalId)) {
+            return Long.MAX_VALUE;
+        }
+        return Sql.is(connection, WAS_REQUESTED_AFTER, unseenAfterMs, withdrawalId)
+                ? -1
+                : transfers.firstHeight() + BACKLOG_BLOCKS;
     }
 
     private boolean isInFlight(final Predicate<Lookup> which) {

@@ -97,6 +97,25 @@ class UnservedBlockTest {
     }
 
     @Test
+    void shouldPayANewWithdrawalAlthoughBlocksFromBeforeTheRestartAreWithheld() throws Exception {
+        final String address = harness.outsider();
+        hideHistory(harness.text("SELECT address FROM settlement_wallets WHERE wallet_id = 0"));
+        hideHistory(address);
+        harness.crash();
+        final FundsContext sameClock = FundsHarness.fastFunds();
+        sameClock.clockSkewMs = 0;
+        harness.start(sameClock, FundsHarness.fastSettlement());
+        harness.pay(deposits, 1);
+        harness.runUntil("the session has begun", () -> harness.ledger(FIRST + 1) == 1);
+
+        exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 0, address);
+        harness.runUntil("paid", () -> exchange.ends() == 1);
+
+        assertThat(harness.balance(address)).isEqualTo(DEC + 1);
+        assertNothingIsHeld();
+    }
+
+    @Test
     void shouldHoldWhatTheNodeNeverShowsAsOneDepositAndCreditItOnRelease() throws Exception {
         harness.completeUpgrade();
         harness.payInMilliseconds(deposits, 5 * DEC);
