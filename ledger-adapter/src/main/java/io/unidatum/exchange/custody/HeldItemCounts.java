@@ -17,7 +17,11 @@ import org.slf4j.LoggerFactory;
 /** Counts the held items of all networks and custodians, for the alert on them. */
 final class HeldItemCounts implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(HeldItemCounts.class);
-    private static final String COUNTS = "SELECT kind, count(*) FROM held_items_open GROUP BY kind";
+
+    /** Anyone can cause an unlisted deposit, so it raises no alert, and waits until its customer asks for it. */
+    private static final String COUNTS =
+            "SELECT kind, count(*) FROM held_items_open WHERE NOT starts_with(item, '%s') GROUP BY kind"
+                    .formatted(HeldItem.UNLISTED_PREFIX);
 
     private final long intervalMs;
     private Database database;

@@ -6,11 +6,14 @@ import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
+import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.math.BigInteger;
+import java.sql.Connection;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,25 @@ class HeldDepositTest extends EthereumHarness {
         token.pause(false);
         runUntil(exchange::deposits, 2L);
         runUntil(() -> watch.health().toMap().get("troubles"), List.of());
+    }
+
+    @Test
+    void shouldRaiseNoAlertForADepositThatAnyStrangerCanCause() throws Exception {
+        try (Connection connection = dataSource.getConnection();
+                Metrics metrics = new Metrics("ledger")) {
+            for (final String id : List.of(HeldItem.UNLISTED_PREFIX + "01", "02")) {
+                execute("""
+                        INSERT INTO chain_deposits
+                          (tx_id, chain, account_id, address, sender, amount, block_height, state)
+                        VALUES ('%s', 1, %d, '', '', 1, 1, 'pending')""".formatted(id, ALICE));
+                HeldItems.hold(connection, HeldItem.deposit(id, "decoin", ALICE, "DEC", 1), "reason", "detail");
+            }
+            final HeldItemCounts counts = new HeldItemCounts(0);
+            counts.measure(metrics);
+            counts.start(dataSource);
+            counts.doWork();
+            assertThat(metrics.scrape()).containsPattern("exchange_held_items\\{.*kind=\"deposit\".*} 1");
+        }
     }
 
     @Test

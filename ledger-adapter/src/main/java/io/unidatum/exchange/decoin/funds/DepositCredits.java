@@ -38,7 +38,7 @@ final class DepositCredits {
               AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = decode(d.tx_id, 'hex')) AND %s
               AND (NOT starts_with(d.tx_id, '%s') OR h.state <> 'held')
             ORDER BY CASE h.state WHEN 'held' THEN h.checked_at END NULLS FIRST, d.block_height, d.tx_id
-            LIMIT 64""".formatted(HeldItems.IS_DUE, UnlistedDeposits.ID_PREFIX);
+            LIMIT 64""".formatted(HeldItems.IS_DUE, HeldItem.UNLISTED_PREFIX);
     /** Rejections that a retry cannot resolve. */
     private static final Set<RejectReason> FINAL =
             EnumSet.of(RejectReason.UNKNOWN_ACCOUNT, RejectReason.RESERVED_ACCOUNT, RejectReason.BALANCE_OVERFLOW);

@@ -12,9 +12,6 @@ import java.sql.SQLException;
  * release credits it: the balance does not tell whether it was minted, or credited before under its real id.
  */
 public record UnlistedDeposits(int chain) {
-    /** These ids begin with the word "unlisted" in ASCII, and are otherwise like those of transfers. */
-    static final String ID_PREFIX = "756e6c6973746564";
-
     /** Removes the account's unlisted deposit unless an operator has begun to decide on it, and returns its amount. */
     private static final String TAKE_UNDECIDED = """
             WITH undecided AS (DELETE FROM held_items
@@ -69,6 +66,6 @@ public record UnlistedDeposits(int chain) {
     }
 
     private String prefix() {
-        return ID_PREFIX + "%08x".formatted(chain);
+        return HeldItem.UNLISTED_PREFIX + "%08x".formatted(chain);
     }
 }
