@@ -27,13 +27,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class Adoption implements Recovery {
     private static final Logger LOGGER = LoggerFactory.getLogger(Adoption.class);
+    private static final int DEFAULT_LOOKAHEAD = 1_000;
+
+    private final int lookahead;
 
     /** Creates an instance for {@code SettlementContext.recovery}. */
-    public Adoption() {}
+    public Adoption() {
+        this(DEFAULT_LOOKAHEAD);
+    }
+
+    /** Derives the addresses of this many ids beyond the last known account, to cover accounts lost in a restore. */
+    public Adoption(final int lookahead) {
+        this.lookahead = lookahead;
+    }
 
     @Override
     public String run(final RecoveryContext context, final boolean shouldAdopt) throws SQLException {
-        final OwnAddresses own = OwnAddresses.load(context);
+        final OwnAddresses own = OwnAddresses.load(context, lookahead);
         final KnownRecords.Scanned scanned =
                 context.database().transact(connection -> KnownRecords.scanned(connection, context.chain()));
         try {

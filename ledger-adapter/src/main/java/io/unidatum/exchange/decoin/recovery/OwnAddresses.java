@@ -27,20 +27,17 @@ import java.util.stream.Stream;
  * @param deposits accounts by deposit address.
  */
 record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
-    /** The number of ids to derive beyond the last known account, to cover accounts lost in a restore. */
-    private static final int ACCOUNT_LOOKAHEAD = 1_000;
-
     private static final String ACCOUNTS = "SELECT account_id FROM accounts WHERE account_id BETWEEN "
             + ReservedAccounts.FIRST_CUSTOMER + " AND " + Integer.MAX_VALUE + " ORDER BY account_id";
 
-    static OwnAddresses load(final RecoveryContext context) throws SQLException {
+    static OwnAddresses load(final RecoveryContext context, final int lookahead) throws SQLException {
         final Map<String, Integer> wallets = new HashMap<>();
         final Map<String, Long> deposits = new HashMap<>();
         final Set<Long> accounts = context.database().transact(connection -> {
             read(connection, "SELECT address, wallet_id FROM settlement_wallets WHERE kind <> 'deposit'")
                     .forEach((address, id) -> wallets.put(address, id.intValue()));
             deposits.putAll(read(connection, "SELECT address, account_id FROM deposit_addresses"));
-            return accounts(connection, context.isSegregated());
+            return accounts(connection, context.isSegregated(), lookahead);
         });
         final Set<Long> handedOut = Set.copyOf(deposits.values());
         deposits.putAll(derive(
@@ -95,19 +92,20 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
      * Returns the account ids for which to derive addresses. Customers and sub-accounts have separate id ranges, and
      * both may have grown since the backup. Sub-accounts have custody wallets but no deposit addresses.
      */
-    private static NavigableSet<Long> accounts(final Connection connection, final boolean isSegregated)
-            throws SQLException {
+    private static NavigableSet<Long> accounts(
+            final Connection connection, final boolean isSegregated, final int lookahead) throws SQLException {
         final NavigableSet<Long> accounts = new TreeSet<>(Sql.list(connection, ACCOUNTS, row -> row.getLong(1)));
         if (isSegregated || accounts.ceiling(ReservedAccounts.FIRST_SUB_ACCOUNT) != null) {
-            addLookahead(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE);
+            addLookahead(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE, lookahead);
         }
-        addLookahead(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1);
+        addLookahead(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1, lookahead);
         return accounts;
     }
 
-    private static void addLookahead(final NavigableSet<Long> accounts, final long from, final long to) {
+    private static void addLookahead(
+            final NavigableSet<Long> accounts, final long from, final long to, final int count) {
         final long last = Math.max(from - 1, Objects.requireNonNullElse(accounts.floor(to), 0L));
-        LongStream.rangeClosed(last + 1, Math.min(to, last + ACCOUNT_LOOKAHEAD)).forEach(accounts::add);
+        LongStream.rangeClosed(last + 1, Math.min(to, last + count)).forEach(accounts::add);
     }
 
     private static Map<String, Long> read(final Connection connection, final String sql) throws SQLException {

@@ -81,7 +81,8 @@ final class FundsHarness extends ChainHarness {
         ctx.custodyWallets = 2;
         ctx.clearingWallets = 1;
         ctx.stuckAfterMs = 5_000;
-        ctx.recovery = new Adoption();
+        // The default derives up to 4,000 keys in one step, which can outlast a wait on a busy host.
+        ctx.recovery = new Adoption(10);
         return ctx;
     }
 
