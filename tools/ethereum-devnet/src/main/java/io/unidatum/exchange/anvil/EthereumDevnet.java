@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +52,15 @@ public final class EthereumDevnet implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(TIMEOUT)
             .build();
+
+    /**
+     * Anvil 1.7.1 read-locks its storage twice to trace a transaction, and deadlocks if a block is stored in between.
+     * These methods therefore take turns. Blocks that anvil mines by itself are not covered.
+     */
+    private static final Pattern EXCLUSIVE = Pattern.compile("debug_trace.*|anvil_mine|evm_mine|anvil_reorg");
+
+    /** It is fair, so that a reader that is catching up does not starve the miner. */
+    private final Lock turn = new ReentrantLock(true);
 
     private final URI url;
     private final Process process;
@@ -161,6 +173,18 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Calls one of the node's methods and returns its whole response. */
     public ObjectNode response(final String method, final Object... parameters) throws IOException {
+        if (!EXCLUSIVE.matcher(method).matches()) {
+            return post(method, parameters);
+        }
+        turn.lock();
+        try {
+            return post(method, parameters);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private ObjectNode post(final String method, final Object... parameters) throws IOException {
         final ObjectNode request =
                 MAPPER.createObjectNode().put("jsonrpc", "2.0").put("id", 1);
         request.put("method", method).set("params", MAPPER.valueToTree(parameters));
