@@ -99,6 +99,38 @@ class BackupFaultsTest {
     }
 
     @Test
+    void shouldBeginABaseBackupWhileASegmentIsBeingArchived() throws Exception {
+        final JsonNode before = newestPoint().get("base");
+        final FutureTask<Path> backup = new FutureTask<>(() -> exchange.backUp("--backup-base-interval-s=1"));
+        final Process archiver = holdArchiveLock(folder, "cat");
+        try {
+            Daemons.start("backup", backup);
+            await().until(() -> backup.isDone() || Files.exists(lockFile(folder, "backup")));
+        } finally {
+            archiver.getOutputStream().close();
+        }
+
+        backup.get();
+        assertThat(newestPoint().get("base")).isNotEqualTo(before);
+    }
+
+    @Test
+    void shouldRegisterANewDatabaseThatIsAlreadyTryingToArchive(@TempDir final Path site) throws Exception {
+        try (BackedUpExchange other = new BackedUpExchange(site)) {
+            holdArchiveLock(site, "sleep 4");
+            final Path first = other.backUp();
+
+            other.postgres.recreate();
+            holdArchiveLock(site, "sleep 4");
+            final Path second = other.backUp();
+
+            for (final Path backup : List.of(first, second)) {
+                assertThat(other.run(0, "restore", backup, "--check")).contains("base backup");
+            }
+        }
+    }
+
+    @Test
     void shouldNotTakeADamagedSegmentForTheEndOfTheWal() throws Exception {
         exchange.backUp();
         final Path segment = repositoryFile(newestPoint().get("lastWal").asText() + "-.*");
@@ -138,6 +170,19 @@ class BackupFaultsTest {
             assertThat(exchange.run(1, "backup", "--to", small)).contains(small + " is full");
             assertThat(small.toFile().list()).containsExactlyInAnyOrder("other", ".lock");
         }
+    }
+
+    /** Holds the lock that pgBackRest takes to receive a segment, until the given shell command ends. */
+    private static Process holdArchiveLock(final Path site, final String command) throws IOException {
+        final Path lock = lockFile(site, "archive");
+        Files.createDirectories(lock.getParent());
+        final Process holder = new ProcessBuilder("flock", lock.toString(), "-c", "echo held; " + command).start();
+        assertThat(holder.inputReader().readLine()).isEqualTo("held");
+        return holder;
+    }
+
+    private static Path lockFile(final Path site, final String type) {
+        return site.resolve("server/locks-repository/exchange-" + type + ".lock");
     }
 
     private static Path repositoryFile(final String pattern) throws IOException {

@@ -92,6 +92,19 @@ public final class ArchivingPostgres implements AutoCloseable {
                 dataFolder(),
                 HOST,
                 HOST);
+        databaseServer = startPgBackRest("database");
+        startRepository();
+        initialise();
+    }
+
+    /** Replaces the server with an empty one. It has a new system identifier, as after a major upgrade. */
+    public void recreate() throws IOException, SQLException {
+        stop();
+        IoUtil.delete(dataFolder().toFile(), false);
+        initialise();
+    }
+
+    private void initialise() throws IOException, SQLException {
         runServerProgram(
                 "initdb",
                 "--no-sync",
@@ -109,8 +122,6 @@ public final class ArchivingPostgres implements AutoCloseable {
                         "unix_socket_directories = '" + sockets + "'",
                         "archive_timeout = 0",
                         "fsync = off"));
-        databaseServer = startPgBackRest("database");
-        startRepository();
         start();
         execute(SUPERUSER, "CREATE ROLE exchange LOGIN CREATEDB");
         execute(SUPERUSER, "CREATE DATABASE exchange OWNER exchange");
