@@ -21,6 +21,9 @@ final class PgBackRest {
 
     private static final String STANZA = "exchange";
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
+    private static final String LOCK_ERROR = "ERROR: [050]";
+    private static final long FIRST_LOCK_PAUSE_MS = 250;
+    private static final long MAX_LOCK_PAUSE_MS = 8_000;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** The codes of {@code info} for a readable repository: in order, without a stanza, or without a backup. */
@@ -74,10 +77,37 @@ final class PgBackRest {
         return BaseBackup.listOf(info());
     }
 
+    /**
+     * Prepares the repository for a database that is new, or has a new major version. Nothing is run otherwise, because
+     * these commands need the lock that every arriving WAL segment holds, which a busy primary rarely leaves free.
+     */
+    void register(final String systemId) throws IOException, InterruptedException {
+        final JsonNode databases = info().path("db");
+        if (databases.isEmpty()) {
+            runBetweenSegments("stanza-create");
+        } else if (!systemId.equals(
+                databases.path(databases.size() - 1).path("system-id").asText())) {
+            runBetweenSegments("stanza-upgrade");
+        }
+    }
+
+    /** Retries while the lock is taken. An unregistered database holds it only briefly, to be refused. */
+    private void runBetweenSegments(final String command) throws IOException, InterruptedException {
+        for (long pauseMs = FIRST_LOCK_PAUSE_MS; ; pauseMs *= 2) {
+            try {
+                run(QUERY_TIMEOUT, command);
+                return;
+            } catch (final IOException ex) {
+                if (pauseMs > MAX_LOCK_PAUSE_MS || !Backups.reason(ex).contains(LOCK_ERROR)) {
+                    throw ex;
+                }
+            }
+            Thread.sleep(pauseMs);
+        }
+    }
+
     /** Takes a base backup from whichever server is the primary, and waits for its WAL to be archived. */
     void backUp(final boolean isFull, final Duration archiveTimeout) throws IOException, InterruptedException {
-        // 'stanza-upgrade' has no effect unless the database has a new major version or was recreated.
-        run(QUERY_TIMEOUT, info().path("db").isEmpty() ? "stanza-create" : "stanza-upgrade");
         run(
                 DatabaseBackups.COPY_TIMEOUT,
                 "backup",

@@ -26,6 +26,7 @@ final class WalBackups implements DatabaseBackups {
     private static final String MARK = "SELECT pg_logical_emit_message(true, 'exchange-backup', ''::text)";
 
     private static final String CURRENT_SEGMENT = "SELECT pg_walfile_name(pg_current_wal_flush_lsn())";
+    private static final String SYSTEM_ID = "SELECT system_identifier FROM pg_control_system()";
     private static final String SEGMENT_BYTES =
             "SELECT setting::bigint FROM pg_settings WHERE name = 'wal_segment_size'";
 
@@ -66,14 +67,17 @@ final class WalBackups implements DatabaseBackups {
                     "pgBackRest has no base backup of this database with unbroken WAL since: take a new one");
         }
         final long segmentBytes;
+        final String systemId;
         try (Connection connection = connect()) {
             segmentBytes = Sql.number(connection, SEGMENT_BYTES);
+            systemId = text(connection, SYSTEM_ID);
         } catch (final SQLException ex) {
             throw new IOException(ex.getMessage(), ex);
         }
         final boolean hasFull = repository.backups().stream()
                 .anyMatch(base ->
                         base.isFull() && Generations.month(base.started()).equals(Generations.month(now)));
+        repository.register(systemId);
         repository.backUp(!hasFull, archiveTimeout);
         final BaseBackup base = newestBase();
         requireIntact(base);
@@ -120,7 +124,7 @@ final class WalBackups implements DatabaseBackups {
 
     private RestorePoint mark(final BaseBackup base) throws IOException {
         try (Connection connection = connect()) {
-            if (!base.systemId().equals(text(connection, "SELECT system_identifier FROM pg_control_system()"))) {
+            if (!base.systemId().equals(text(connection, SYSTEM_ID))) {
                 return null;
             }
             Sql.execute(connection, "SET synchronous_commit = on");
