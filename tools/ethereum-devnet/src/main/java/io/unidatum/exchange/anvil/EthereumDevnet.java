@@ -21,10 +21,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 
 /**
@@ -55,12 +56,14 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /**
      * Anvil 1.7.1 read-locks its storage twice to trace a transaction, and deadlocks if a block is stored in between.
-     * These methods therefore take turns. Blocks that anvil mines by itself are not covered.
+     * These methods therefore wait for all traces to end. Blocks that anvil mines by itself are not covered.
      */
-    private static final Pattern EXCLUSIVE = Pattern.compile("debug_trace.*|anvil_mine|evm_mine|anvil_reorg");
+    private static final Set<String> MINING = Set.of("anvil_mine", "evm_mine", "anvil_reorg");
+
+    private static final String TRACING = "debug_trace";
 
     /** It is fair, so that a reader that is catching up does not starve the miner. */
-    private final Lock turn = new ReentrantLock(true);
+    private final ReadWriteLock storage = new ReentrantReadWriteLock(true);
 
     private final URI url;
     private final Process process;
@@ -173,9 +176,11 @@ public final class EthereumDevnet implements AutoCloseable {
 
     /** Calls one of the node's methods and returns its whole response. */
     public ObjectNode response(final String method, final Object... parameters) throws IOException {
-        if (!EXCLUSIVE.matcher(method).matches()) {
+        final boolean isMining = MINING.contains(method);
+        if (!isMining && !method.startsWith(TRACING)) {
             return post(method, parameters);
         }
+        final Lock turn = isMining ? storage.writeLock() : storage.readLock();
         turn.lock();
         try {
             return post(method, parameters);
