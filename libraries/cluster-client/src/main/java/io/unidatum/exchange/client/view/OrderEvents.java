@@ -161,8 +161,10 @@ final class OrderEvents {
         }
     }
 
+    /** As in the state machine, a key's limits apply only to the orders of the account that owns the key. */
     private void charge(final OrderView order, final long apiKeyId) {
-        order.chargedKey(state.spending.containsKey(apiKeyId) ? apiKeyId : 0);
+        final ApiKeyView limited = state.spending.containsKey(apiKeyId) ? state.apiKeys.get(apiKeyId) : null;
+        order.chargedKey(limited != null && limited.account() == order.account() ? apiKeyId : 0);
     }
 
     private void touched(final OrderView order) {
