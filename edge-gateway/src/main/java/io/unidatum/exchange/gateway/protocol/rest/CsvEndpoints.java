@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
 import io.unidatum.exchange.gateway.core.history.FundRow;
 import io.unidatum.exchange.gateway.core.history.LedgerEntry;
@@ -14,6 +13,7 @@ import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.DateTimeException;
 import java.time.LocalDate;

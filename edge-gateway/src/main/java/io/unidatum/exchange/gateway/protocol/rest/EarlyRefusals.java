@@ -19,8 +19,8 @@ import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
-import io.unidatum.exchange.gateway.core.people.ClientAddress;
-import io.unidatum.exchange.gateway.core.people.SessionCookie;
+import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
+import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
 

@@ -2,11 +2,11 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
-import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.people.WithdrawalGuard;
+import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
+import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
+import io.unidatum.exchange.gateway.protocol.people.WithdrawalGuard;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;

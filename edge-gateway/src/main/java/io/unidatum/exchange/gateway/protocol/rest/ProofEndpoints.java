@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
-import io.unidatum.exchange.gateway.core.funds.LedgerClient;
+import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.people.ClientAddress;
+import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
 import io.unidatum.exchange.runtime.Metrics;

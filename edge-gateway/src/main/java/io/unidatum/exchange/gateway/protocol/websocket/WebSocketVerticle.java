@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.market.Channel;
-import io.unidatum.exchange.gateway.core.people.ClientAddress;
+import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.CloseFrameGuard;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.funds;
+package io.unidatum.exchange.gateway.protocol.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

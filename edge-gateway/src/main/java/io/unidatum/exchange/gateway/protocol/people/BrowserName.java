@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.people;
 
 /** Derives a readable browser name, such as "Chrome on Linux". */
 final class BrowserName {

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.funds;
+package io.unidatum.exchange.gateway.protocol.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.people;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.funds;
+package io.unidatum.exchange.gateway.protocol.ledger;
 
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.vertx.core.Vertx;

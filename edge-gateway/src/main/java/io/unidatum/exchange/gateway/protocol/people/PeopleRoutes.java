@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.people;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.web.OwnOrigin;
 import io.vertx.core.Future;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;

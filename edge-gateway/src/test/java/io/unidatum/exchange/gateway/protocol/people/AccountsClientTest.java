@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.gateway.core.people;
+package io.unidatum.exchange.gateway.protocol.people;
 
 import io.unidatum.exchange.gateway.core.auth.Credentials;
 import io.vertx.core.MultiMap;

@@ -1,5 +1,0 @@
-/**
- * Queries to the ledger adapter: deposits, withdrawals, deposit addresses, proofs of settlement. Start with
- * {@link io.unidatum.exchange.gateway.core.funds.LedgerClient}.
- */
-package io.unidatum.exchange.gateway.core.funds;
