@@ -3,7 +3,7 @@ package io.unidatum.exchange.custody;
 import io.unidatum.exchange.network.Confirmations;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -105,7 +105,7 @@ final class FundsQueries {
             final int limit,
             final List<DepositRoute> routes)
             throws SQLException {
-        return PagePlans.read(
+        return PagingPlannerSettings.read(
                 connection,
                 () -> Sql.list(
                         connection,
@@ -165,7 +165,7 @@ final class FundsQueries {
         }
         Collections.addAll(values, filter.status(), filter.status(), filter.limit());
         final String sql = WITHDRAWALS.replace("$candidates", isFiltered ? FILTERED : LATEST);
-        return PagePlans.read(
+        return PagingPlannerSettings.read(
                 connection, () -> Sql.list(connection, sql, row -> withdrawal(row, routes), values.toArray()));
     }
 

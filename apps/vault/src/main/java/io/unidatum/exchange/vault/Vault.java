@@ -72,8 +72,8 @@ final class Vault {
             signers.put(
                     network.name(),
                     network.isBitcoin()
-                            ? new CoinSigner(network, keys, fees, file, rules::isOpen, clock)
-                            : new AccountSigner(network, keys, fees, file, clock));
+                            ? new BitcoinSigner(network, keys, fees, file, rules::isOpen, clock)
+                            : new EvmSigner(network, keys, fees, file, clock));
         }
     }
 
@@ -203,8 +203,8 @@ final class Vault {
         return signer;
     }
 
-    private AccountSigner accounts(final PaymentRequest request) throws Refusal {
-        if (signer(request) instanceof AccountSigner signer) {
+    private EvmSigner accounts(final PaymentRequest request) throws Refusal {
+        if (signer(request) instanceof EvmSigner signer) {
             return signer;
         }
         throw new Refusal(request.network + " has no nonces");

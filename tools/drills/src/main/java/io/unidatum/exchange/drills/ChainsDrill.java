@@ -14,9 +14,9 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
-import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
+import io.unidatum.exchange.drills.load.NonStandardDeposits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -105,7 +105,7 @@ final class ChainsDrill implements AutoCloseable {
     }
 
     private boolean run(final int payments, final List<Integer> faultKinds, final int errorPercent) throws Exception {
-        final AwkwardDeposits awkward = prepare();
+        final NonStandardDeposits awkward = prepare();
         final long sequence = database.sequence();
         final ChainLoad load = new ChainLoad(exchange, node, payments);
         final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -135,7 +135,7 @@ final class ChainsDrill implements AutoCloseable {
         console.line(sendAgain(load) + " deposits were dropped by the chain and sent again");
         final Verdict verdict = new Verdict();
         final long paused = database.number(
-                "SELECT count(*) FROM deposits WHERE asset_id = " + AwkwardDeposits.Token.PAUSES.assetId());
+                "SELECT count(*) FROM deposits WHERE asset_id = " + NonStandardDeposits.Token.PAUSES.assetId());
         verdict.check("a token is not credited while it is paused", paused == 0, paused + " deposits were credited");
         unpause(awkward);
         new ChainJudge(exchange, node, SETTLED).judge(load, awkward, sequence, verdict);
@@ -168,7 +168,7 @@ final class ChainsDrill implements AutoCloseable {
     }
 
     /** Sends both loads from one thread, because they share a sender's nonces. */
-    private static Void send(final ChainLoad load, final AwkwardDeposits awkward)
+    private static Void send(final ChainLoad load, final NonStandardDeposits awkward)
             throws IOException, InterruptedException {
         for (int sent = 1; sent <= load.transfers().size(); sent++) {
             load.send(sent);
@@ -180,7 +180,7 @@ final class ChainsDrill implements AutoCloseable {
     }
 
     /** Unpauses the token and resets the retry backoff, which has grown to minutes by now. */
-    private void unpause(final AwkwardDeposits awkward) throws IOException, SQLException {
+    private void unpause(final NonStandardDeposits awkward) throws IOException, SQLException {
         awkward.unpause();
         database.execute("UPDATE held_items SET attempts = 1 WHERE kind = 'deposit'");
         database.execute("UPDATE network_doubts SET attempts = 0, retry_at = now()");
@@ -195,10 +195,10 @@ final class ChainsDrill implements AutoCloseable {
     }
 
     /** Configures the ledger adapter with two nodes, and starts mining one block per second. */
-    private AwkwardDeposits prepare() throws IOException {
+    private NonStandardDeposits prepare() throws IOException {
         node.call("anvil_loadState", exchange.ethereum().orElseThrow().call("anvil_dumpState"));
-        final AwkwardDeposits awkward =
-                new AwkwardDeposits(node, account -> ChainLoad.address(exchange, account), targets.seed());
+        final NonStandardDeposits awkward =
+                new NonStandardDeposits(node, account -> ChainLoad.address(exchange, account), targets.seed());
         final ObjectMapper mapper = new ObjectMapper();
         final JsonNode networks = mapper.readTree(exchange.networksFile().toFile());
         final ObjectNode network = (ObjectNode) networks.get(0);
@@ -208,7 +208,7 @@ final class ChainsDrill implements AutoCloseable {
                 .add(nodes.get(1).url().toString());
         final ArrayNode assets = (ArrayNode) network.get("assets");
         assets.forEach(asset -> ((ObjectNode) asset).put("sweep_minimum", 0));
-        for (final AwkwardDeposits.Token token : AwkwardDeposits.Token.values()) {
+        for (final NonStandardDeposits.Token token : NonStandardDeposits.Token.values()) {
             exchange.run(0, "admin", "create-asset", Integer.toString(token.assetId()), token.name());
             token.addTo(assets);
         }
@@ -293,7 +293,7 @@ final class ChainsDrill implements AutoCloseable {
                 SETTLED,
                 () -> database.number("SELECT count(*) FROM network_deposits"
                                 + " WHERE state = 'credited' AND swept_height IS NULL AND account_id < "
-                                + AwkwardDeposits.FIRST_ACCOUNT)
+                                + NonStandardDeposits.FIRST_ACCOUNT)
                         == 0);
         miner.shutdown();
         miner.awaitTermination(HEALED.toSeconds(), TimeUnit.SECONDS);

@@ -7,9 +7,9 @@ import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.history.HistoryFile;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.journal.Journal;
+import io.unidatum.exchange.drills.judge.CancelOnDisconnectClients;
 import io.unidatum.exchange.drills.judge.CustodyJudge;
 import io.unidatum.exchange.drills.judge.FeedWitness;
-import io.unidatum.exchange.drills.judge.GuardedOrders;
 import io.unidatum.exchange.drills.judge.HistoryJudge;
 import io.unidatum.exchange.drills.judge.LiveJudge;
 import io.unidatum.exchange.drills.judge.MakerJudge;
@@ -60,7 +60,7 @@ public final class DrillSession implements AutoCloseable {
     private final FullLoad fullLoad;
     private final FeedWitness feed;
     private final LiveJudge live;
-    private final GuardedOrders guarded;
+    private final CancelOnDisconnectClients guarded;
     private final Path folder;
     private final List<Round> rounds = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class DrillSession implements AutoCloseable {
         load = new RacingLoad(exchange, settings, history());
         feed = new FeedWitness(exchange, TIMEOUT);
         live = new LiveJudge(exchange, TIMEOUT);
-        guarded = new GuardedOrders(exchange);
+        guarded = new CancelOnDisconnectClients(exchange);
         makers = new Makers(exchange, settings);
         load.start();
         console.line(load.description());

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.Refusal;
 import io.unidatum.exchange.gateway.ops.status.StatusRecords;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -86,7 +86,7 @@ final class Records {
             throws SQLException {
         final Statement statement = statements.get(name);
         return statement.isPaged
-                ? PagePlans.read(connection, () -> list(connection, statement.sql, values))
+                ? PagingPlannerSettings.read(connection, () -> list(connection, statement.sql, values))
                 : list(connection, statement.sql, values);
     }
 

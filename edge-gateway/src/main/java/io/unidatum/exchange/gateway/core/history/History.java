@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import java.sql.Connection;
@@ -63,7 +63,7 @@ public final class History implements AutoCloseable {
         final DataSource direct = GatewayPostgres.connectTo(url, user, password, GatewayPostgres.PROBED_NAME);
         final PoolBuilder pool = new PoolBuilder("gateway-history", direct, THREADS)
                 .readOnly()
-                .sessionSql(PagePlans.SETTINGS)
+                .sessionSql(PagingPlannerSettings.SETTINGS)
                 // Time out before the health probe does, so that it reports the actual connection error.
                 .timeouts(1_000, 750);
         if (PostgresServers.mayUseStandby(url)) {

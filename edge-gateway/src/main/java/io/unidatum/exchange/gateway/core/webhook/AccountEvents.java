@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.history.TransferRow;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.sql.Connection;
@@ -86,7 +86,7 @@ final class AccountEvents {
 
     static Page read(final Connection connection, final Webhook webhook, final AssetNetworks networks)
             throws SQLException {
-        return PagePlans.read(connection, () -> readPage(connection, webhook, networks));
+        return PagingPlannerSettings.read(connection, () -> readPage(connection, webhook, networks));
     }
 
     private static Page readPage(final Connection connection, final Webhook webhook, final AssetNetworks networks)

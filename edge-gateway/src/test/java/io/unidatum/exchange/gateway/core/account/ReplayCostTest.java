@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.ledger.BusyLedger;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.RowsRead;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -32,7 +32,7 @@ class ReplayCostTest {
     void shouldReadOnlyTheNextChanges() throws SQLException {
         final long middle = GeneratedLedger.FUNDING_SEQUENCE + 10L * BusyLedger.FUNDING_RECORDS / 2;
         try (Connection connection = BusyLedger.connect()) {
-            Sql.execute(connection, PagePlans.SETTINGS);
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
 
             final long read = RowsRead.by(connection, () -> {
                 assertThat(StoredFunds.read(connection, BUSY, middle + 1, 5))
@@ -55,7 +55,7 @@ class ReplayCostTest {
         final long until = 60_000;
         try (Connection connection = BusyLedger.connect()) {
             final List<String> expected = Sql.list(connection, PLAIN_STEPS, ReplayCostTest::text, after, until);
-            Sql.execute(connection, PagePlans.SETTINGS);
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
 
             final List<String> found = new ArrayList<>();
             StoredChanges.Cursor cursor = new StoredChanges.Cursor(

@@ -16,7 +16,7 @@ import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.RowsRead;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
@@ -66,7 +66,7 @@ class HistoryCostTest {
     @BeforeEach
     void connect() throws SQLException {
         connection = BusyLedger.connect();
-        Sql.execute(connection, PagePlans.SETTINGS);
+        Sql.execute(connection, PagingPlannerSettings.SETTINGS);
     }
 
     @AfterEach
@@ -117,7 +117,7 @@ class HistoryCostTest {
         connection.close();
         connection = postgres.connect(database);
         CompactLedger.rewriteFrom(connection, GeneratedLedger.startOf(1));
-        Sql.execute(connection, PagePlans.SETTINGS);
+        Sql.execute(connection, PagingPlannerSettings.SETTINGS);
 
         final OrderRows rows = new OrderRows(new InstrumentDirectory());
         for (final Span span : spans()) {

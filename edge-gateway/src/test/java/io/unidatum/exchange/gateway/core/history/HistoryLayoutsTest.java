@@ -8,7 +8,7 @@ import io.unidatum.exchange.ledger.CompactLedger;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
@@ -61,7 +61,7 @@ class HistoryLayoutsTest {
 
     private static Map<String, List<?>> pages(final Connection connection) throws SQLException {
         final Map<String, List<?>> pages = new LinkedHashMap<>();
-        return PagePlans.read(connection, () -> {
+        return PagingPlannerSettings.read(connection, () -> {
             for (final Span span : spans(1_245, 1_670)) {
                 addOrders(connection, span, pages);
             }

@@ -26,7 +26,7 @@ public final class OrderView extends RestingOrder {
     OrderView nextInAccount;
     OrderView nextWithSameHash;
     /** Null unless the order is closed or has cached fills. */
-    OrderHistory history;
+    OrderCacheEntry history;
 
     private final long orderId;
     private final long account;

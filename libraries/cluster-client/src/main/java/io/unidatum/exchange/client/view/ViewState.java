@@ -183,13 +183,13 @@ final class ViewState {
     }
 
     void addFill(final OrderView order, final FillView fill) {
-        final OrderHistory entry = historyOf(order);
+        final OrderCacheEntry entry = historyOf(order);
         entry.add(fill);
         history.touch(entry, entry.size());
     }
 
     void restoreFills(final OrderView order, final List<FillView> fills) {
-        final OrderHistory entry = historyOf(order);
+        final OrderCacheEntry entry = historyOf(order);
         entry.restore(fills);
         if (order.isOpen()) {
             history.touch(entry, entry.size());
@@ -202,7 +202,7 @@ final class ViewState {
 
     void close(final OrderView order) {
         count(Resource.ORDERS, -1);
-        final OrderHistory entry = historyOf(order);
+        final OrderCacheEntry entry = historyOf(order);
         history.touch(entry, entry.size());
         final OrderView excess = accountOf(order.account()).close(order, maxClosedOrders);
         if (excess != null) {
@@ -246,9 +246,9 @@ final class ViewState {
         counts[resource.ordinal()] += change;
     }
 
-    private OrderHistory historyOf(final OrderView order) {
+    private OrderCacheEntry historyOf(final OrderView order) {
         if (order.history == null) {
-            order.history = new OrderHistory(this, order);
+            order.history = new OrderCacheEntry(this, order);
         }
         return order.history;
     }

@@ -15,7 +15,7 @@ import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.RowsRead;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
@@ -39,7 +39,7 @@ final class BusyRequests {
 
     static void measure(final DataSource source, final Measurements measurements) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            Sql.execute(connection, PagePlans.SETTINGS);
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
             for (final Map.Entry<String, History.SqlQuery<?>> request :
                     requests().entrySet()) {
                 final History.SqlQuery<?> query = Stored.of(BUSY_ACCOUNT, request.getValue());

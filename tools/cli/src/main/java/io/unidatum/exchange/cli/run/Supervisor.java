@@ -145,7 +145,7 @@ public final class Supervisor implements AutoCloseable {
     private synchronized void applyPriorities() {
         for (final ManagedProcess managed : processes.values()) {
             if (managed.hasStarted(STEADY_NS)) {
-                SessionPriority.applyWithChildren(managed.process().toHandle());
+                AutogroupPriority.applyWithChildren(managed.process().toHandle());
             }
         }
     }

@@ -4,10 +4,10 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
 import io.unidatum.exchange.drills.load.DepositTarget;
+import io.unidatum.exchange.drills.load.NonStandardDeposits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -47,10 +47,10 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
     }
 
     /** Also compares all credits with the chain's balances, and checks that withdrawals were never paused. */
-    public void judge(final ChainLoad load, final AwkwardDeposits awkward, final long sequence, final Verdict verdict)
+    public void judge(final ChainLoad load, final NonStandardDeposits awkward, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
-        final String ordinary = " AND d.account_id NOT BETWEEN " + AwkwardDeposits.FIRST_ACCOUNT + " AND "
-                + AwkwardDeposits.LAST_ACCOUNT;
+        final String ordinary = " AND d.account_id NOT BETWEEN " + NonStandardDeposits.FIRST_ACCOUNT + " AND "
+                + NonStandardDeposits.LAST_ACCOUNT;
         judgeTransactions(load, CREDITED + sequence + ordinary, verdict);
         final List<DepositTarget> targets = new ArrayList<>(load.targets());
         targets.addAll(awkward.targets());
@@ -64,7 +64,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         // A rebasing token produces a legitimate surplus.
         verdict.check(
                 "wallets = ledger + reserve - costs",
-                reconciled(line -> !line.contains(AwkwardDeposits.Token.REBASES.name())));
+                reconciled(line -> !line.contains(NonStandardDeposits.Token.REBASES.name())));
     }
 
     private List<String> miscredited(

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ChainLoad implements Callable<Void> {
     private static final int FIRST_ACCOUNT = 1001;
-    private static final int ACCOUNTS = AwkwardDeposits.FIRST_ACCOUNT - FIRST_ACCOUNT;
+    private static final int ACCOUNTS = NonStandardDeposits.FIRST_ACCOUNT - FIRST_ACCOUNT;
     private static final BigInteger OUTSIDE = new BigInteger("5eed000000000000000000000000000000000000", 16);
     private static final long SMALLEST = 100_000_000;
     private static final long STEP = 100;

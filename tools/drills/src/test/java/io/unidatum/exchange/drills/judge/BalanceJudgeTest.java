@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.DepositTarget;
 import io.unidatum.exchange.drills.load.DepositTarget.Credit;
+import io.unidatum.exchange.drills.load.NonStandardDeposits;
 import io.unidatum.exchange.drills.load.RandomContracts;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
@@ -74,7 +74,7 @@ class BalanceJudgeTest {
     void shouldCatchAnExchangeThatCreditsEveryFrameAndEvent() throws IOException {
         assertThat(new RandomContracts(7, List.of(address(1)), true).next())
                 .isEqualTo(new RandomContracts(7, List.of(address(1)), true).next());
-        final AwkwardDeposits deposits = new AwkwardDeposits(node, BalanceJudgeTest::address, 7);
+        final NonStandardDeposits deposits = new NonStandardDeposits(node, BalanceJudgeTest::address, 7);
         node.call("evm_setAutomine", false);
         final List<JsonNode> frames = new ArrayList<>();
         for (int round = 0; round < 30; round++) {

@@ -8,7 +8,7 @@ import java.util.List;
  * An order's entry in the history cache. Evicting it drops only the fills of an open order, but drops a closed order
  * entirely.
  */
-final class OrderHistory extends HistoryCache.Entry {
+final class OrderCacheEntry extends HistoryCache.Entry {
     private static final int ENTRY_BYTES = 112;
     private static final int FILL_BYTES = 120;
     private static final int ORDER_BYTES = 280;
@@ -19,7 +19,7 @@ final class OrderHistory extends HistoryCache.Entry {
     private final OrderView order;
     private final List<FillView> fills = new ArrayList<>(0);
 
-    OrderHistory(final ViewState state, final OrderView order) {
+    OrderCacheEntry(final ViewState state, final OrderView order) {
         this.state = state;
         this.order = order;
     }

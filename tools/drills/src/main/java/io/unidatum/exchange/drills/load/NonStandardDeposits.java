@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /** Sends deposits through random contracts and in non-standard tokens. None may cause the exchange a loss. */
-public final class AwkwardDeposits {
+public final class NonStandardDeposits {
     /** The first of the accounts that are reserved for these deposits and receive no ordinary ones. */
     public static final int FIRST_ACCOUNT = 1061;
 
@@ -62,7 +62,7 @@ public final class AwkwardDeposits {
     }
 
     /** Installs the contracts. The resulting blocks must not be removed by a later reorg. */
-    public AwkwardDeposits(final EthereumDevnet node, final LongFunction<String> addresses, final long seed)
+    public NonStandardDeposits(final EthereumDevnet node, final LongFunction<String> addresses, final long seed)
             throws IOException {
         this.node = node;
         this.addresses = addresses;

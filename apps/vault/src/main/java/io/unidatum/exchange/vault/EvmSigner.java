@@ -14,7 +14,7 @@ import java.util.List;
 import org.agrona.concurrent.EpochClock;
 
 /** Signs payments on EVM networks. All versions of a payment use the same wallet and nonce. */
-final class AccountSigner implements Signer {
+final class EvmSigner implements Signer {
     /**
      * Limits a nonce gap, since each skipped nonce must be filled with a transaction before later ones can be mined.
      */
@@ -29,7 +29,7 @@ final class AccountSigner implements Signer {
     private final SignedFile file;
     private final EpochClock clock;
 
-    AccountSigner(
+    EvmSigner(
             final NetworkSettings settings,
             final NetworkKeys keys,
             final FeeLimits fees,

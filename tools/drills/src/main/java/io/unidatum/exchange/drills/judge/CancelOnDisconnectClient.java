@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * A client with one cancel-on-disconnect order. It keeps its connection alive and reconnects immediately, so the order
  * should survive. The checks must run on a single thread; the other methods are thread safe.
  */
-final class GuardedOrder implements WebSocket.Listener {
+final class CancelOnDisconnectClient implements WebSocket.Listener {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int OK = 200;
     /** After this long without a pong, the exchange may legitimately treat the client as disconnected. */
@@ -37,7 +37,7 @@ final class GuardedOrder implements WebSocket.Listener {
     private long lastPongNs;
     private int proofs;
 
-    GuardedOrder(final RunningExchange exchange, final int copy, final long account, final Duration grace) {
+    CancelOnDisconnectClient(final RunningExchange exchange, final int copy, final long account, final Duration grace) {
         this.exchange = exchange;
         this.copy = copy;
         this.grace = grace;

@@ -10,7 +10,7 @@ import java.sql.SQLException;
  * one. With these settings PostgreSQL takes any index that provides the ORDER BY, and stops at the LIMIT. Use them only
  * for queries whose order is provided by the intended index or by none.
  */
-public final class PagePlans {
+public final class PagingPlannerSettings {
     /**
      * Applies the settings to a session. JIT is turned off because disabled plan types inflate cost estimates, which
      * would trigger compilation.
@@ -18,7 +18,7 @@ public final class PagePlans {
     public static final String SETTINGS = "SET plan_cache_mode = force_custom_plan; SET enable_bitmapscan = off;"
             + " SET enable_sort = off; SET enable_incremental_sort = off; SET jit = off";
 
-    private PagePlans() {}
+    private PagingPlannerSettings() {}
 
     /** Queries that read pages. */
     @FunctionalInterface

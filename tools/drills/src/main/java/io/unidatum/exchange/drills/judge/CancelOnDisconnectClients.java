@@ -15,24 +15,24 @@ import java.util.concurrent.TimeUnit;
  * periods of zero and one minute. No fault may cancel these orders, except that an order without a grace period may be
  * cancelled if its connection or its gateway's session was lost. Not thread safe.
  */
-public final class GuardedOrders implements AutoCloseable {
+public final class CancelOnDisconnectClients implements AutoCloseable {
     private static final long FIRST_ACCOUNT = 1_090;
     private static final Duration AT_ONCE = Duration.ZERO;
     private static final Duration LATER = Duration.ofSeconds(60);
     private static final long MAINTENANCE_INTERVAL_MS = 500;
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
-    private final List<GuardedOrder> orders = new ArrayList<>();
+    private final List<CancelOnDisconnectClient> orders = new ArrayList<>();
     private final ScheduledExecutorService scheduler =
             Executors.newScheduledThreadPool(2, Daemons.named("guarded-orders"));
     private final List<String> wrong = new ArrayList<>();
 
     /** Connects, and places the orders as soon as it can. */
-    public GuardedOrders(final RunningExchange exchange) {
+    public CancelOnDisconnectClients(final RunningExchange exchange) {
         long account = FIRST_ACCOUNT;
         for (int copy = 0; copy < exchange.copies("GATEWAYS"); copy++) {
-            orders.add(new GuardedOrder(exchange, copy, account++, AT_ONCE));
-            orders.add(new GuardedOrder(exchange, copy, account++, LATER));
+            orders.add(new CancelOnDisconnectClient(exchange, copy, account++, AT_ONCE));
+            orders.add(new CancelOnDisconnectClient(exchange, copy, account++, LATER));
         }
         orders.forEach(order ->
                 scheduler.scheduleWithFixedDelay(order::maintain, 0, MAINTENANCE_INTERVAL_MS, TimeUnit.MILLISECONDS));
@@ -44,7 +44,7 @@ public final class GuardedOrders implements AutoCloseable {
      * @param sessionsEnded whether the cluster may have ended the sessions of its gateways.
      */
     public void check(final String after, final boolean sessionsEnded) {
-        for (final GuardedOrder order : orders) {
+        for (final CancelOnDisconnectClient order : orders) {
             order.findViolation(sessionsEnded).ifPresent(text -> wrong.add("after " + after + ": " + text));
         }
     }
@@ -52,7 +52,7 @@ public final class GuardedOrders implements AutoCloseable {
     /** Runs a final check and adds the results to the verdict. */
     public void judge(final Verdict verdict) {
         // Wait for all clients to reconnect; otherwise a legitimate cancel could occur during the later checks.
-        for (final GuardedOrder order : orders) {
+        for (final CancelOnDisconnectClient order : orders) {
             try {
                 Await.until(
                         "back", RECOVERY_TIMEOUT, () -> order.disconnectReason().isEmpty());
@@ -61,7 +61,7 @@ public final class GuardedOrders implements AutoCloseable {
             }
         }
         check("the load", false);
-        final int proofs = orders.stream().mapToInt(GuardedOrder::proofs).sum();
+        final int proofs = orders.stream().mapToInt(CancelOnDisconnectClient::proofs).sum();
         if (proofs == 0) {
             wrong.add("none of " + orders.size() + " clients had an order to look at");
         }
@@ -74,6 +74,6 @@ public final class GuardedOrders implements AutoCloseable {
     @Override
     public void close() {
         scheduler.shutdownNow();
-        orders.forEach(GuardedOrder::close);
+        orders.forEach(CancelOnDisconnectClient::close);
     }
 }

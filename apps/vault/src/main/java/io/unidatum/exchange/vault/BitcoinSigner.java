@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.agrona.concurrent.EpochClock;
 
 /** Signs Bitcoin payments. Each replacement spends all inputs of the previous versions, so only one can be mined. */
-final class CoinSigner implements Signer {
+final class BitcoinSigner implements Signer {
     /** The minimum change output in satoshis. A smaller one would cost about its own value to spend. */
     private static final long DUST = 1_000;
 
@@ -42,7 +42,7 @@ final class CoinSigner implements Signer {
     private final Predicate<Payment.Withdrawal> isOpen;
     private final EpochClock clock;
 
-    CoinSigner(
+    BitcoinSigner(
             final NetworkSettings settings,
             final NetworkKeys keys,
             final FeeLimits fees,

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SessionPriorityTest {
+class AutogroupPriorityTest {
     @TempDir
     private Path process;
 
@@ -29,7 +29,7 @@ class SessionPriorityTest {
 
     @Test
     void shouldDoNothingWithoutAutogroups() throws IOException {
-        SessionPriority.apply(process);
+        AutogroupPriority.apply(process);
 
         assertThat(process).isEmptyDirectory();
     }
@@ -39,7 +39,7 @@ class SessionPriorityTest {
                 process.resolve("stat"),
                 "412 (a) b) S 400 412 %d 0 -1 4194304 97 0 0 0 3 1 0 0 30 %d 1 0 5817".formatted(session, nice));
         final Path autogroup = Files.createFile(process.resolve("autogroup"));
-        SessionPriority.apply(process);
+        AutogroupPriority.apply(process);
         return Files.readString(autogroup);
     }
 }

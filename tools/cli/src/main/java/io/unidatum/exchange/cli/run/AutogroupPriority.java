@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
  * Makes the nice values of session leaders effective. With autogroup scheduling, Linux divides time between sessions
  * first, and a process's nice value counts only within its session. See sched(7).
  */
-final class SessionPriority {
-    private static final Logger LOGGER = LoggerFactory.getLogger(SessionPriority.class);
+final class AutogroupPriority {
+    private static final Logger LOGGER = LoggerFactory.getLogger(AutogroupPriority.class);
 
-    private SessionPriority() {}
+    private AutogroupPriority() {}
 
     /**
      * Applies the priority of a process and its children. Call it periodically: each PostgreSQL backend starts a new
@@ -24,7 +24,7 @@ final class SessionPriority {
      */
     static void applyWithChildren(final ProcessHandle parent) {
         if (tryApply(parent.pid())) {
-            children(parent).forEach(SessionPriority::tryApply);
+            children(parent).forEach(AutogroupPriority::tryApply);
         }
     }
 

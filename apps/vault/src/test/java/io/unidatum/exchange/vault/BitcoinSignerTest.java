@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which Bitcoin transactions the vault signs. */
-class CoinSignerTest extends VaultHarness {
+class BitcoinSignerTest extends VaultHarness {
     private static final String OUTSIDE = TestNetwork.bitcoinAddress(2);
 
     @Override
