@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
@@ -96,7 +96,7 @@ final class AmendOrderHandler implements CommandHandler {
             if (reason != RejectReason.NONE) {
                 return reason;
             }
-            if (order.display() != 0 && !OrderTerms.isDisplayEnough(order.display(), newLots(order))) {
+            if (order.display() != 0 && !OrderTermRules.isDisplayEnough(order.display(), newLots(order))) {
                 return RejectReason.INVALID_DISPLAY_QUANTITY;
             }
         }

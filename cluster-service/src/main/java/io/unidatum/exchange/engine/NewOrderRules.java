@@ -5,7 +5,7 @@ import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -116,7 +116,7 @@ final class NewOrderRules {
         if (order.flags().persistent() && !OrderTypes.stopsLoss(order.orderType())) {
             return false;
         }
-        return OrderTerms.isSupported(
+        return OrderTermRules.isSupported(
                 order.orderType(),
                 order.timeInForce(),
                 (order.flags().getRaw() & OrderFlag.POST_ONLY) != 0,
@@ -135,7 +135,7 @@ final class NewOrderRules {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        return OrderTerms.check(
+        return OrderTermRules.check(
                 type,
                 order.timeInForce(),
                 order.quantity(),
@@ -154,7 +154,7 @@ final class NewOrderRules {
         if (order.quoteAmount() == 0) {
             return OrderRules.checkQuantity(instrument, order.quantity());
         }
-        final boolean valid = OrderTerms.mayBeByAmount(order.orderType(), order.side())
+        final boolean valid = OrderTermRules.mayBeByAmount(order.orderType(), order.side())
                 && order.quantity() == 0
                 && order.quoteAmount() > 0;
         return valid ? RejectReason.NONE : RejectReason.INVALID_QUOTE_AMOUNT;

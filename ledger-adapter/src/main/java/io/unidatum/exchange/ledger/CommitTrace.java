@@ -1,7 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.opentelemetry.api.common.Attributes;
-import io.unidatum.exchange.runtime.trace.Step;
+import io.unidatum.exchange.runtime.trace.TraceStep;
 import io.unidatum.exchange.runtime.trace.Tracing;
 
 /** Reports a span for each traced order that PostgreSQL has committed. Thread safe. */
@@ -23,7 +23,7 @@ final class CommitTrace {
                 tracing.recordSpan(
                         order.requestIdHigh,
                         order.requestIdLow,
-                        new Step(
+                        new TraceStep(
                                 "PostgreSQL",
                                 false,
                                 beganNs,

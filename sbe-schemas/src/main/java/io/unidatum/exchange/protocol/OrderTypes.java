@@ -16,7 +16,7 @@ public final class OrderTypes {
 
     /** Whether orders of a type have a limit price; the others are or become market orders, and never rest. */
     public static boolean hasLimitPrice(final OrderType type) {
-        return OrderTerms.Term.PRICE.isOf(type);
+        return OrderTermRules.Term.PRICE.isOf(type);
     }
 
     /** Whether orders of a type wait for a trigger before they enter the market. */
@@ -29,7 +29,7 @@ public final class OrderTypes {
 
     /** Whether orders of a type specify a stop price. A trailing stop does not: its trigger is computed. */
     public static boolean hasStopPrice(final OrderType type) {
-        return OrderTerms.Term.STOP_PRICE.isOf(type);
+        return OrderTermRules.Term.STOP_PRICE.isOf(type);
     }
 
     /**

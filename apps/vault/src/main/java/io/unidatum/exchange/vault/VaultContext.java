@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.ComponentContext;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.settings.Checks;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class VaultContext extends ComponentContext {
             allowed = "a host and port",
             text = "Address of the second site's vault, set on the first site. Each payout is replicated there "
                     + "before it is sent, so payouts wait while that vault is unreachable")
-    public Endpoints standby;
+    public EndpointList standby;
 
     public MasterSeed seed;
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.standby;
 
 import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class StandbyOptions {
     @Setting(
             name = "STANDBY_POSTGRES",
             text = "PostgreSQL servers of the first site, which this site's replica follows through a standby")
-    public Endpoints postgres;
+    public EndpointList postgres;
 
     @Setting(
             name = "STANDBY_POSTGRES_PORT",

@@ -88,7 +88,7 @@ public final class JsonRpc {
     public List<JsonNode> callAll(final List<RpcCall> calls) throws NodeException {
         final List<JsonNode> results = new ArrayList<>();
         while (results.size() < calls.size()) {
-            for (final Reply<JsonNode> reply : nextBatch(TREE, calls.subList(results.size(), calls.size()), null)) {
+            for (final RpcReply<JsonNode> reply : nextBatch(TREE, calls.subList(results.size(), calls.size()), null)) {
                 results.add(reply.get());
             }
         }
@@ -101,13 +101,13 @@ public final class JsonRpc {
      * @param probe a cheap call that distinguishes a slow call from a node that is down.
      * @throws NodeException if the node is down or keeps limiting the rate.
      */
-    public <T> List<Reply<T>> tryAll(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
+    public <T> List<RpcReply<T>> tryAll(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
             throws NodeException {
-        final List<Reply<T>> replies = new ArrayList<>();
+        final List<RpcReply<T>> replies = new ArrayList<>();
         int timeouts = 0;
         while (replies.size() < calls.size()) {
             replies.addAll(nextBatch(reader, calls.subList(replies.size(), calls.size()), probe));
-            final Reply<T> last = replies.get(replies.size() - 1);
+            final RpcReply<T> last = replies.get(replies.size() - 1);
             if (!last.succeeded() && last.failure().kind() == Kind.TIMEOUT && ++timeouts == MAX_TIMEOUTS) {
                 replies.addAll(Collections.nCopies(calls.size() - replies.size(), last));
             }
@@ -120,12 +120,12 @@ public final class JsonRpc {
      *
      * @param probe as for {@link #tryAll}; null to fail if a call has no response.
      */
-    public <T> List<Reply<T>> nextBatch(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
+    public <T> List<RpcReply<T>> nextBatch(final ResultReader<T> reader, final List<RpcCall> calls, final RpcCall probe)
             throws NodeException {
         final int wanted = Math.min(calls.size(), batchSize());
         int size = wanted;
         int rateLimits = 0;
-        List<Reply<T>> replies = null;
+        List<RpcReply<T>> replies = null;
         while (replies == null) {
             try {
                 final long maxBytes = size > 1 || reader == TREE ? MAX_KEPT_BYTES : MAX_STREAMED_BYTES;
@@ -133,7 +133,7 @@ public final class JsonRpc {
             } catch (final NodeException ex) {
                 if (ex.kind() != Kind.RATE_LIMITED) {
                     checkAlive(ex, size, probe);
-                    replies = size == 1 ? List.of(Reply.failed(ex)) : null;
+                    replies = size == 1 ? List.of(RpcReply.failed(ex)) : null;
                 } else if (++rateLimits == MAX_RATE_LIMITS) {
                     shrink(wanted, size);
                     throw ex;
@@ -163,7 +163,7 @@ public final class JsonRpc {
                 // A Bitcoin node without an index cannot look up a transaction that is in a block.
                 return;
             }
-            final Reply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
+            final RpcReply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
             if (!found.succeeded() || found.result().isEmpty()) {
                 // A slow rejection was not repeated. If the node answers the lookup, it objects to this transaction.
                 final boolean isWorking = found.succeeded() || found.failure().isDefinite();

@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
  */
 record RetryingTransport(RpcTransport transport) {
     /** See {@link RpcTransport#exchange}. */
-    <T> List<Reply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
+    <T> List<RpcReply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
             throws NodeException {
         final Retries retries = new Retries();
-        final List<Reply<T>> replies = new ArrayList<>(Collections.nCopies(calls.size(), null));
+        final List<RpcReply<T>> replies = new ArrayList<>(Collections.nCopies(calls.size(), null));
         List<Integer> open = IntStream.range(0, calls.size()).boxed().toList();
         while (true) {
-            final List<Reply<T>> latest;
+            final List<RpcReply<T>> latest;
             try {
                 latest =
                         transport.exchange(reader, open.stream().map(calls::get).toList(), maxBytes);
@@ -31,7 +31,7 @@ record RetryingTransport(RpcTransport transport) {
             final List<Integer> failed = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
                 final int index = open.get(i);
-                final Reply<T> reply = latest.get(i);
+                final RpcReply<T> reply = latest.get(i);
                 if (reply.succeeded() || !reply.failure().isPassing()) {
                     replies.set(index, reply);
                 } else {
@@ -55,11 +55,11 @@ record RetryingTransport(RpcTransport transport) {
     }
 
     /** Returns the reply that stands unless a later attempt succeeds. {@code earlier} is null after the first. */
-    private static <T> Reply<T> unanswered(final RpcCall call, final Reply<T> earlier, final Reply<T> latest) {
+    private static <T> RpcReply<T> unanswered(final RpcCall call, final RpcReply<T> earlier, final RpcReply<T> latest) {
         return earlier != null
                         && earlier.failure().isUnrecognised(call.method())
                         && latest.failure().isUnrecognised(call.method())
-                ? Reply.failed(latest.failure().asPermanent())
+                ? RpcReply.failed(latest.failure().asPermanent())
                 : latest;
     }
 }

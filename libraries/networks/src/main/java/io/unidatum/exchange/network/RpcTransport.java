@@ -87,7 +87,7 @@ final class RpcTransport {
      *
      * @throws NodeException if the request as a whole has failed.
      */
-    <T> List<Reply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
+    <T> List<RpcReply<T>> exchange(final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final long maxBytes)
             throws NodeException {
         try {
             if (budget.remainingPauseNs() > MAX_PAUSE_NS) {
@@ -138,7 +138,7 @@ final class RpcTransport {
         return post.build();
     }
 
-    private <T> List<Reply<T>> read(
+    private <T> List<RpcReply<T>> read(
             final JsonRpc.ResultReader<T> reader,
             final List<RpcCall> calls,
             final int status,
@@ -168,7 +168,7 @@ final class RpcTransport {
             throw backOff(retryAfter);
         }
         budget.onServed();
-        final List<Reply<T>> replies = new ArrayList<>();
+        final List<RpcReply<T>> replies = new ArrayList<>();
         for (final RpcCall call : calls) {
             final Envelope<T> envelope = envelopes.get(replies.size() + 1);
             if (envelope == null || envelope.error() == null && (status != OK || envelope.result() == null)) {
@@ -187,11 +187,11 @@ final class RpcTransport {
         return DECLINING.contains(status) ? Kind.DECLINED : Kind.UNAVAILABLE;
     }
 
-    private <T> Reply<T> reply(final RpcCall call, final Envelope<T> envelope, final boolean isInBatch)
+    private <T> RpcReply<T> reply(final RpcCall call, final Envelope<T> envelope, final boolean isInBatch)
             throws NodeException {
         final RpcError error = envelope.error();
         if (error == null) {
-            return new Reply<>(envelope.result(), null);
+            return new RpcReply<>(envelope.result(), null);
         }
         final NodeException failure = new NodeException(
                 "the node at " + place() + " refuses " + call.method() + ": " + error.message(),
@@ -201,7 +201,7 @@ final class RpcTransport {
             // The limit applies to the whole batch, so the call may succeed in a smaller one.
             throw failure;
         }
-        return Reply.failed(failure);
+        return RpcReply.failed(failure);
     }
 
     /** Reads response objects by id: those of a batch may come in any order. */

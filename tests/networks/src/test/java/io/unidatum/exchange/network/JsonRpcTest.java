@@ -130,7 +130,7 @@ class JsonRpcTest {
         });
         final List<RpcCall> calls = List.of(RpcCall.of("light"), RpcCall.of("heavy"), RpcCall.of("light"));
         assertThat(node().tryAll(JsonParser::getIntValue, calls, RpcCall.of("light")))
-                .extracting(Reply::result)
+                .extracting(RpcReply::result)
                 .containsExactly(7, null, 7);
         assertThatThrownBy(() -> node().tryAll(JsonParser::getIntValue, calls, RpcCall.of("heavy")))
                 .hasMessageContaining("HTTP 504");

@@ -8,7 +8,7 @@ import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
+import io.unidatum.exchange.runtime.http.HttpRequests;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -81,7 +81,7 @@ public final class Health {
     /** As {@link #of}, but without blocking. The result never completes exceptionally. */
     public static CompletableFuture<Response> ofAsync(final String endpoint) {
         try {
-            return HTTP.sendAsync(Requests.to("http://" + endpoint + "/health").build())
+            return HTTP.sendAsync(HttpRequests.to("http://" + endpoint + "/health").build())
                     .thenApply(Health::parse)
                     .exceptionally(failure -> NO_RESPONSE);
         } catch (final IOException ex) {
@@ -105,7 +105,7 @@ public final class Health {
     /** Fetches JSON from a URL, without retrying. */
     public static Response get(final String url) {
         try {
-            return parse(HTTP.send(Requests.to(url).build()));
+            return parse(HTTP.send(HttpRequests.to(url).build()));
         } catch (final IOException ex) {
             return NO_RESPONSE;
         }
@@ -115,7 +115,7 @@ public final class Health {
     public static String metrics(final String endpoint) {
         try {
             final HttpResponse<String> response =
-                    HTTP.send(Requests.to("http://" + endpoint + "/metrics").build());
+                    HTTP.send(HttpRequests.to("http://" + endpoint + "/metrics").build());
             return response.statusCode() == HttpURLConnection.HTTP_OK ? response.body() : "";
         } catch (final IOException ex) {
             return "";

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.gateway.settings.Neighbours;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
 
@@ -15,23 +15,23 @@ public final class GatewaySettings extends SettingGroup {
     @Setting(
             name = "MARKET_DATA_FEED",
             text = "Feeds of all market data publishers. `run` derives it from MARKET_DATA_PORT")
-    private Endpoints feeds = Endpoints.of("127.0.0.1:9050");
+    private EndpointList feeds = EndpointList.of("127.0.0.1:9050");
 
     @Setting(
             name = "MARKET_DATA_STATUS",
             text = "Where the market data publishers serve /health. `run` derives it from MARKET_DATA_STATUS_PORT")
-    public Endpoints marketDataStatus = Endpoints.of("127.0.0.1:9051");
+    public EndpointList marketDataStatus = EndpointList.of("127.0.0.1:9051");
 
     @Setting(
             name = "LEDGER_STATUS",
             text = "Where the ledger adapters serve /health. `run` derives it from LEDGER_STATUS_PORT")
-    public Endpoints ledgerStatus = Endpoints.of("127.0.0.1:9061");
+    public EndpointList ledgerStatus = EndpointList.of("127.0.0.1:9061");
 
     @Setting(
             name = "ACCOUNTS_STATUS",
             text = "Where the accounts services listen. Not set: nobody can log in, and only operators open accounts. "
                     + "`run` derives it from ACCOUNTS_PORT")
-    private Endpoints accountsStatus;
+    private EndpointList accountsStatus;
 
     @Override
     protected List<Object> owners() {

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,7 +11,7 @@ public final class GatewayStatusSettings extends SettingGroup {
             name = "GATEWAY_STATUS",
             text = "Where the gateways serve /health, for `status`, `monitor`, `desk` and `admin` on several "
                     + "hosts. Not set: the gateways that `run` starts")
-    private Endpoints gateways;
+    private EndpointList gateways;
 
     /** Returns the host:port of each configured gateway, or an empty list if none is configured. */
     public List<String> all() {

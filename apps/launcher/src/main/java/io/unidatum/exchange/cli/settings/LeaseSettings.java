@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.Checks;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import io.unidatum.exchange.runtime.site.LeaseHolder;
@@ -25,10 +25,10 @@ public final class LeaseSettings extends SettingGroup {
             allowed = "a host and port",
             text = "On a first site: the witness. The process then runs only while the witness, or a majority of "
                     + "STANDBYS, has renewed its lease within 10 s")
-    private Endpoints witness;
+    private EndpointList witness;
 
     @Setting(name = "STANDBYS", text = "With WITNESS: where the second site's standbys serve /health. Name all of them")
-    private Endpoints standbys;
+    private EndpointList standbys;
 
     public boolean isSet() {
         return witness != null;

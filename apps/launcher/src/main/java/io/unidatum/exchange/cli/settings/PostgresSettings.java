@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.settings;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Secret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ public final class PostgresSettings extends SettingGroup {
     }
 
     /** Returns a data source for the same database on other servers. */
-    public DataSource connectionsAt(final DataSettings data, final String name, final Endpoints servers) {
+    public DataSource connectionsAt(final DataSettings data, final String name, final EndpointList servers) {
         final String own = server.host;
         server.host = servers.toString();
         try {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.RedisAddress;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.TextForm;
@@ -33,7 +33,7 @@ public final class RedisSettings extends SettingGroup {
             label = "HOST:PORT,...",
             text = "Redis Sentinels to ask for the master, instead of REDIS_HOST and REDIS_PORT. If set, `run` starts "
                     + "no Redis")
-    private Endpoints sentinels;
+    private EndpointList sentinels;
 
     @Setting(name = "REDIS_SENTINEL_MASTER", label = "NAME", text = "Name by which the Sentinels know the master")
     private String sentinelMaster = "exchange";

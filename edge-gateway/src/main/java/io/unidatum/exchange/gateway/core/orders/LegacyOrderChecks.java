@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.OrderSpec;
-import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -74,10 +74,10 @@ final class LegacyOrderChecks {
         this.fees = view.rates(account, instrument.instrumentId());
         this.isConditional = OrderTypes.isConditional(order.type());
         this.isMarket = !isConditional && !OrderTypes.hasLimitPrice(order.type());
-        this.isTrailing = OrderTerms.Term.TRAILING_DISTANCE.isOf(order.type());
+        this.isTrailing = OrderTermRules.Term.TRAILING_DISTANCE.isOf(order.type());
         this.trigger = isTrailing ? trailingTrigger() : order.stopPrice();
 
-        this.atOnce = OrderTerms.isImmediate(order.timeInForce());
+        this.atOnce = OrderTermRules.isImmediate(order.timeInForce());
         this.isByAmount = order.quoteAmount() != 0;
         this.now = now;
         this.replaced = replaced;
@@ -97,7 +97,7 @@ final class LegacyOrderChecks {
     /** Runs all checks and returns the verdict, or throws if the order would be rejected. */
     OrderVerdict verdict() {
         refuse(
-                !OrderTerms.isSupported(order.type(), order.timeInForce(), order.postOnly(), isByAmount),
+                !OrderTermRules.isSupported(order.type(), order.timeInForce(), order.postOnly(), isByAmount),
                 RejectReason.UNSUPPORTED);
         checkValues();
         refuse(!account.isActive(), RejectReason.ACCOUNT_BLOCKED);
@@ -158,7 +158,7 @@ final class LegacyOrderChecks {
         }
         refuse(order.price() % instrument.tickSize() != 0, RejectReason.PRICE_NOT_ON_TICK);
 
-        final RejectReason reason = OrderTerms.check(
+        final RejectReason reason = OrderTermRules.check(
                 order.type(),
                 order.timeInForce(),
                 order.quantity(),

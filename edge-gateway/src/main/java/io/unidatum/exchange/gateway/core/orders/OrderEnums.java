@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -64,7 +64,7 @@ final class OrderEnums {
                         throw ApiError.badRequest(
                                 "INVALID_TIME_IN_FORCE", "time_in_force must be GTC, IOC, FOK, GTD or DAY");
                 };
-        return OrderTerms.timeInForce(type, requested);
+        return OrderTermRules.timeInForce(type, requested);
     }
 
     static SelfTradePrevention prevention(final ObjectNode json) {

@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.OrderSpec;
-import io.unidatum.exchange.protocol.OrderTerms;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -96,7 +96,7 @@ public final class OrderParser {
                 json,
                 "quote_amount",
                 "INVALID_QUOTE_AMOUNT",
-                OrderTerms.mayBeByAmount(type, side),
+                OrderTermRules.mayBeByAmount(type, side),
                 "only market buys can have a quote_amount");
         final long quantity = Fields.requiredAmount(
                 json,

@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
-import io.unidatum.exchange.protocol.OrderTerms;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -42,7 +42,7 @@ final class OrderPreview {
         this.account = ReadModel.requireAccount(view, accountId);
         this.instrument = view.instrument(order.instrumentId());
         this.isConditional = OrderTypes.isConditional(order.type());
-        this.mayRest = OrderTypes.hasLimitPrice(order.type()) && !OrderTerms.isImmediate(order.timeInForce());
+        this.mayRest = OrderTypes.hasLimitPrice(order.type()) && !OrderTermRules.isImmediate(order.timeInForce());
         this.waits = isConditional && !isTriggered();
     }
 

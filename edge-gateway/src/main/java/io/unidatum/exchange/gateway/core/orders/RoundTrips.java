@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.core.orders;
 import io.micrometer.core.instrument.Timer;
 import io.opentelemetry.api.common.Attributes;
 import io.unidatum.exchange.runtime.Metrics;
-import io.unidatum.exchange.runtime.trace.Step;
+import io.unidatum.exchange.runtime.trace.TraceStep;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ public final class RoundTrips {
             tracing.recordSpan(
                     high,
                     low,
-                    new Step(
+                    new TraceStep(
                             "cluster",
                             false,
                             sentNs,

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.opentelemetry.api.common.Attributes;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
-import io.unidatum.exchange.runtime.trace.Step;
+import io.unidatum.exchange.runtime.trace.TraceStep;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.ext.web.RoutingContext;
 
@@ -26,7 +26,7 @@ record RequestTrace(Tracing tracing) {
         tracing.recordSpan(
                 id.high(),
                 id.low(),
-                new Step(
+                new TraceStep(
                         ctx.request().method().name() + " " + route,
                         true,
                         startNs,

@@ -7,8 +7,8 @@ import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.OrderSpec;
-import io.unidatum.exchange.protocol.OrderTerms;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -80,7 +80,7 @@ final class NewOrders {
         parameters.skipLabels(prefix + "Strategy");
         return shared.order()
                 .type(type)
-                .timeInForce(OrderTerms.timeInForce(
+                .timeInForce(OrderTermRules.timeInForce(
                         type, timeInForce == null ? TimeInForce.GTC : SpotEnums.timeInForce(timeInForce)))
                 .postOnly(typeWord.equals("LIMIT_MAKER"))
                 .price(Term.PRICE.isOf(type) ? parameters.requiredAmount(prefix + "Price") : 0)
@@ -121,7 +121,7 @@ final class NewOrders {
         if (word != null && !word.equals("GTC")) {
             throw new ApiException(400, "NOT_NEEDED", "an order of this type has no timeInForce");
         }
-        return OrderTerms.timeInForce(type, TimeInForce.GTC);
+        return OrderTermRules.timeInForce(type, TimeInForce.GTC);
     }
 
     private static int trailingRate(final long bips) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;

@@ -18,8 +18,8 @@ import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
 import io.unidatum.exchange.protocol.OrderState;
-import io.unidatum.exchange.protocol.OrderTerms;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -226,8 +226,8 @@ class OrderRoundTripTest {
     /** Adjusts random terms to the parser's rules, and removes those that only the exchange sets. */
     private static OrderSpec asRequested(final OrderSpec spec) {
         final OrderType type = spec.type();
-        final TimeInForce timeInForce = OrderTerms.timeInForce(type, spec.timeInForce());
-        final long quoteAmount = OrderTerms.mayBeByAmount(type, spec.side()) ? spec.quoteAmount() : 0;
+        final TimeInForce timeInForce = OrderTermRules.timeInForce(type, spec.timeInForce());
+        final long quoteAmount = OrderTermRules.mayBeByAmount(type, spec.side()) ? spec.quoteAmount() : 0;
         final boolean trails = Term.TRAILING_DISTANCE.isOf(type);
         return spec.toBuilder()
                 .instrumentId(INSTRUMENT.instrumentId())

@@ -81,7 +81,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
      * @param headerOnly true to stop after the snapshot's header.
      * @return null on success, or a description of the problem.
      */
-    String read(final Recording recording, final SnapshotReader reader, final boolean headerOnly) {
+    String read(final Recording recording, final SnapshotDispatcher reader, final boolean headerOnly) {
         await("a replay port", () -> stream.channel() != null);
         final long length = recording.stopPosition() - recording.startPosition();
         await(
@@ -136,7 +136,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     }
 
     private String read(
-            final Image image, final long stopPosition, final SnapshotReader reader, final boolean headerOnly) {
+            final Image image, final long stopPosition, final SnapshotDispatcher reader, final boolean headerOnly) {
         failure = null;
         final FragmentAssembler assembler = new FragmentAssembler((buffer, offset, length, fragmentHeader) -> {
             if (failure == null && isExchangeMessage(buffer, offset, length)) {
@@ -173,7 +173,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
         return isRead(reader, headerOnly) ? null : "the snapshot has no end";
     }
 
-    private boolean isRead(final SnapshotReader reader, final boolean headerOnly) {
+    private boolean isRead(final SnapshotDispatcher reader, final boolean headerOnly) {
         return failure != null || reader.isComplete() || headerOnly && reader.point() != null;
     }
 

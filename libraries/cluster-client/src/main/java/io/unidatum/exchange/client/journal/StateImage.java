@@ -40,7 +40,7 @@ public final class StateImage {
         void findNewest() {
             newestSequence = -1;
             while (!recordings.isEmpty()) {
-                final SnapshotReader reader = new SnapshotReader(NO_OP_HANDLER);
+                final SnapshotDispatcher reader = new SnapshotDispatcher(NO_OP_HANDLER);
                 final String damage = archive.read(recordings.peekFirst(), reader, true);
                 if (damage == null) {
                     newestSequence = reader.point().sequence();
@@ -118,8 +118,8 @@ public final class StateImage {
             }
             try {
                 String damage =
-                        newest.archive.read(newest.recordings.peekFirst(), new SnapshotReader(NO_OP_HANDLER), false);
-                final SnapshotReader reader = new SnapshotReader(handler);
+                        newest.archive.read(newest.recordings.peekFirst(), new SnapshotDispatcher(NO_OP_HANDLER), false);
+                final SnapshotDispatcher reader = new SnapshotDispatcher(handler);
                 if (damage == null) {
                     damage = newest.archive.read(newest.recordings.peekFirst(), reader, false);
                     failure = damage;

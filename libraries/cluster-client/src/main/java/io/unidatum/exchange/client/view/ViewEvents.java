@@ -43,20 +43,20 @@ import org.agrona.DirectBuffer;
 final class ViewEvents implements EventListener {
     private final EventReader reader = new EventReader();
     private final ViewChanges changes;
-    private final TradeEvents trades;
-    private final OrderEvents orders;
-    private final AccountEvents accounts;
-    private final FundEvents funds;
-    private final AdministrationEvents administration;
+    private final TradeEventApplier trades;
+    private final OrderEventApplier orders;
+    private final AccountEventApplier accounts;
+    private final FundEventApplier funds;
+    private final AdministrationEventApplier administration;
     private int templateId;
 
     ViewEvents(final ViewState state) {
         changes = new ViewChanges(state);
-        trades = new TradeEvents(changes);
-        orders = new OrderEvents(changes);
-        accounts = new AccountEvents(changes);
-        funds = new FundEvents(changes);
-        administration = new AdministrationEvents(changes);
+        trades = new TradeEventApplier(changes);
+        orders = new OrderEventApplier(changes);
+        accounts = new AccountEventApplier(changes);
+        funds = new FundEventApplier(changes);
+        administration = new AdministrationEventApplier(changes);
     }
 
     void listener(final ExchangeViewListener newListener) {

@@ -53,7 +53,7 @@ class HistoryCacheTest {
         final RandomHistory other = history(2, expected);
         other.run(300);
 
-        FrameEvents.snapshot(other.machine(), view);
+        FrameDelivery.snapshot(other.machine(), view);
 
         assertThat(ViewText.of(view)).isEqualTo(ViewText.of(expected));
         assertThat(view.usage()).isEqualTo(other.machine().usage());
@@ -61,7 +61,7 @@ class HistoryCacheTest {
     }
 
     private static RandomHistory history(final long seed, final ExchangeView... views) {
-        final FrameEvents events = new FrameEvents();
+        final FrameDelivery events = new FrameDelivery();
         List.of(views).forEach(events::to);
         return new RandomHistory(seed, EncodingVersions.LAST, events);
     }

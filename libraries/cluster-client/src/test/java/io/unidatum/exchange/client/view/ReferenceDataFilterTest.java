@@ -16,12 +16,12 @@ class ReferenceDataFilterTest {
             final ExchangeView whole = new ExchangeView();
             final ReferenceDataFilter fromEvents = new ReferenceDataFilter();
             final ReferenceDataFilter fromImage = new ReferenceDataFilter();
-            final FrameEvents events = new FrameEvents();
+            final FrameDelivery events = new FrameDelivery();
             events.to(whole);
             events.to(fromEvents);
             final RandomHistory history = new RandomHistory(seed, EncodingVersions.LAST, events);
             history.run(400);
-            FrameEvents.snapshot(history.machine(), fromImage);
+            FrameDelivery.snapshot(history.machine(), fromImage);
 
             for (final ExchangeView view : List.of(fromEvents.view(), fromImage.view())) {
                 assertThat(referenceData(view)).isEqualTo(referenceData(whole));

@@ -23,7 +23,7 @@ final class StateMachineFixture {
     static final int USD = 2;
     static final int BTC = 3;
 
-    private final FrameEvents events = new FrameEvents();
+    private final FrameDelivery events = new FrameDelivery();
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
     private final ExchangeStateMachine machine = new ExchangeStateMachine(events);
     private final PrincipalKey operator;
@@ -67,7 +67,7 @@ final class StateMachineFixture {
     }
 
     void snapshot(final SnapshotMessageHandler handler) {
-        FrameEvents.snapshot(machine, handler);
+        FrameDelivery.snapshot(machine, handler);
     }
 
     private CommandOutcomeDecoder send(final PrincipalKey principal, final TestCommands.Command command) {

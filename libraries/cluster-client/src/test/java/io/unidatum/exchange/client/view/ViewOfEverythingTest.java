@@ -27,14 +27,14 @@ class ViewOfEverythingTest {
 
     private static void check(final long seed, final int encodingVersion) {
         final ExchangeView fromTheBeginning = new ExchangeView();
-        final FrameEvents events = new FrameEvents();
+        final FrameDelivery events = new FrameDelivery();
         events.to(fromTheBeginning);
         final RandomHistory history = new RandomHistory(seed, encodingVersion, events);
         ExchangeView fromAnImage = null;
         for (int i = 0; i < 4; i++) {
             history.run(150);
             final ExchangeView image = new ExchangeView();
-            FrameEvents.snapshot(history.machine(), image);
+            FrameDelivery.snapshot(history.machine(), image);
             assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(image));
             if (fromAnImage == null) {
                 fromAnImage = image;

@@ -13,8 +13,8 @@ import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
+import io.unidatum.exchange.network.RpcReply;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -139,7 +139,7 @@ public final class Bitcoin implements Network {
                         calls,
                         PROBE)
                 .stream()
-                .filter(Reply::succeeded)
+                .filter(RpcReply::succeeded)
                 .flatMap(reply -> reply.result().stream())
                 .toList();
     }

@@ -39,10 +39,10 @@ record BlockBody(
      */
     record Transaction(String id, String from, String to, BigInteger value, BigInteger maxFee) {
         static Transaction read(final JsonParser parser) throws IOException {
-            return of(Fields.read(parser, TRANSACTION));
+            return of(StreamedFields.read(parser, TRANSACTION));
         }
 
-        private static Transaction of(final Fields fields) throws NodeException {
+        private static Transaction of(final StreamedFields fields) throws NodeException {
             return new Transaction(
                     fields.word("hash"),
                     fields.address("from"),
@@ -60,17 +60,17 @@ record BlockBody(
         final Map<String, Transaction> transactions = new HashMap<>();
         final List<Withdrawal> withdrawals = new ArrayList<>();
         final Set<String> lists = new HashSet<>();
-        final Fields header = Fields.read(parser, HEADER, (name, fields) -> {
+        final StreamedFields header = StreamedFields.read(parser, HEADER, (name, fields) -> {
             if ("transactions".equals(name) && lists.add(name)) {
-                ids.addAll(Fields.list(parser, each -> Optional.of(readEntry(each, transactions))));
+                ids.addAll(StreamedFields.list(parser, each -> Optional.of(readEntry(each, transactions))));
             } else if ("withdrawals".equals(name) && lists.add(name)) {
-                withdrawals.addAll(Fields.list(parser, each -> Optional.of(readWithdrawal(each))));
+                withdrawals.addAll(StreamedFields.list(parser, each -> Optional.of(readWithdrawal(each))));
             } else {
                 parser.skipChildren();
             }
         });
         if (!lists.contains("transactions")) {
-            throw Fields.malformed("the block's transactions");
+            throw StreamedFields.malformed("the block's transactions");
         }
         return new BlockBody(
                 Quantity.readLong(header.text("number")),
@@ -85,10 +85,10 @@ record BlockBody(
     /** Reads a transaction or its id alone, and returns the id. */
     private static String readEntry(final JsonParser parser, final Map<String, Transaction> transactions)
             throws IOException {
-        if (parser.currentToken() == JsonToken.VALUE_STRING && Fields.isWord(Fields.text(parser))) {
-            return Fields.text(parser);
+        if (parser.currentToken() == JsonToken.VALUE_STRING && StreamedFields.isWord(StreamedFields.text(parser))) {
+            return StreamedFields.text(parser);
         }
-        final Fields fields = Fields.read(parser, TRANSACTION);
+        final StreamedFields fields = StreamedFields.read(parser, TRANSACTION);
         final String id = fields.word("hash");
         try {
             transactions.put(id, Transaction.of(fields));
@@ -99,7 +99,7 @@ record BlockBody(
     }
 
     private static Withdrawal readWithdrawal(final JsonParser parser) throws IOException {
-        final Fields fields = Fields.read(parser, WITHDRAWAL);
+        final StreamedFields fields = StreamedFields.read(parser, WITHDRAWAL);
         return new Withdrawal(
                 fields.number("index"),
                 fields.address("address"),

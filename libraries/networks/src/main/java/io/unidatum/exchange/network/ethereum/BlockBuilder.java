@@ -53,7 +53,7 @@ final class BlockBuilder {
     void addEther(final BlockBody.Transaction transaction, final CallTraces.Trace trace) {
         final String to = trace == null ? transaction.to() : trace.outer().to();
         if (to != null) {
-            add(transaction.id(), ether, new Movement(transaction.from(), to, transaction.value()));
+            add(transaction.id(), ether, new AddressMovement(transaction.from(), to, transaction.value()));
         }
         if (trace != null) {
             // Ignore internal calls from hot wallets. They have no code, so such a call can only be a faulty tracer's
@@ -81,7 +81,7 @@ final class BlockBuilder {
                 add(
                         "validator-withdrawal-" + each.index(),
                         ether,
-                        new Movement(ZERO_ADDRESS, each.address(), each.units()));
+                        new AddressMovement(ZERO_ADDRESS, each.address(), each.units()));
             }
         }
         final List<Arrival> arrivals = new ArrayList<>();
@@ -93,12 +93,12 @@ final class BlockBuilder {
      * Whether a movement is a doubtful payment to a hot wallet or the cold address. These are ignored because, unlike
      * deposits, they are not verified against a balance. Reconciliation reports a real one as a surplus.
      */
-    private boolean mayInflateTheReserve(final Movement movement) {
+    private boolean mayInflateTheReserve(final AddressMovement movement) {
         return movement.isDoubtful()
                 && (wallets.contains(address(movement.to())) || movement.to().equalsIgnoreCase(settings.coldAddress()));
     }
 
-    private void add(final String id, final String asset, final Movement movement) {
+    private void add(final String id, final String asset, final AddressMovement movement) {
         if (movement.units().signum() == 0 || movement.from().equals(movement.to())) {
             return;
         }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.network.ethereum;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
+import io.unidatum.exchange.network.RpcReply;
 import io.unidatum.exchange.network.ethereum.BlockBody.Transaction;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
 import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
@@ -56,7 +56,7 @@ final class BlockDetails {
 
     void completeTransactions() throws NodeException {
         final List<RpcCall> calls = calls("eth_getTransactionByHash", missingFrom(transactions));
-        for (final Reply<Transaction> reply : node.tryAll(Transaction::read, calls, PROBE)) {
+        for (final RpcReply<Transaction> reply : node.tryAll(Transaction::read, calls, PROBE)) {
             if (reply.succeeded()) {
                 transactions.put(reply.result().id(), reply.result());
             }
@@ -67,15 +67,15 @@ final class BlockDetails {
      * Fetches any receipts that the block-level response lacks. Fails if the node has none at all, which means that it
      * is lagging or has pruned the block.
      */
-    void completeReceipts(final Reply<Optional<List<Receipt>>> ofBlock) throws NodeException {
+    void completeReceipts(final RpcReply<Optional<List<Receipt>>> ofBlock) throws NodeException {
         if (ofBlock.succeeded()) {
             ofBlock.result()
                     .orElseThrow(() -> lacksReceipts(""))
                     .forEach(each -> receipts.put(each.transaction(), each));
         }
         final List<String> missing = missingFrom(receipts);
-        final List<Reply<Optional<Receipt>>> replies =
-                node.tryAll(Fields.nullable(reader::ofTransaction), calls("eth_getTransactionReceipt", missing), PROBE);
+        final List<RpcReply<Optional<Receipt>>> replies =
+                node.tryAll(StreamedFields.nullable(reader::ofTransaction), calls("eth_getTransactionReceipt", missing), PROBE);
         for (int i = 0; i < missing.size(); i++) {
             try {
                 // After a reorganisation, the node responds with the transaction's receipt in another block.
@@ -102,7 +102,7 @@ final class BlockDetails {
     }
 
     /** Traces cheap transactions first, so that expensive third-party transactions cannot exhaust the time limit. */
-    void completeTraces(final Reply<Map<String, Trace>> ofBlock) throws NodeException {
+    void completeTraces(final RpcReply<Map<String, Trace>> ofBlock) throws NodeException {
         isTraced = true;
         if (ofBlock.succeeded()) {
             ofBlock.result().forEach(this::accept);
@@ -206,7 +206,7 @@ final class BlockDetails {
             logs = Map.of();
             return;
         }
-        final Reply<List<TokenTransfer>> reply =
+        final RpcReply<List<TokenTransfer>> reply =
                 node.tryAll(reader::transfers, List.of(call.get()), PROBE).get(0);
         if (reply.succeeded()) {
             logs = reply.result().stream().collect(Collectors.groupingBy(TokenTransfer::transaction));
@@ -217,7 +217,7 @@ final class BlockDetails {
         final List<RpcCall> calls = ids.stream()
                 .map(id -> RpcCall.of("debug_traceTransaction", id, TRACER))
                 .toList();
-        final List<Reply<Trace>> replies = node.tryAll(CallTraces::ofTransaction, calls, PROBE);
+        final List<RpcReply<Trace>> replies = node.tryAll(CallTraces::ofTransaction, calls, PROBE);
         for (int i = 0; i < ids.size(); i++) {
             if (replies.get(i).succeeded()) {
                 accept(ids.get(i), replies.get(i).result());

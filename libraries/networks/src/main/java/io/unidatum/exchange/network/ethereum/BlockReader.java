@@ -6,8 +6,8 @@ import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
-import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
+import io.unidatum.exchange.network.RpcReply;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
 import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
 import java.util.ArrayList;
@@ -55,9 +55,9 @@ final class BlockReader {
                 .filter(body -> !body.ids().isEmpty())
                 .map(BlockBody::hash)
                 .toList();
-        final List<Reply<Optional<List<Receipt>>>> allReceipts;
-        final List<Reply<Map<String, Trace>>> allTraces;
-        try (AsyncRequest<List<Reply<Map<String, Trace>>>> tracing =
+        final List<RpcReply<Optional<List<Receipt>>>> allReceipts;
+        final List<RpcReply<Map<String, Trace>>> allTraces;
+        try (AsyncRequest<List<RpcReply<Map<String, Trace>>>> tracing =
                 new AsyncRequest<>(() -> traces(isTraced ? hashes : List.of()))) {
             allReceipts = receipts(hashes);
             allTraces = tracing.get();
@@ -85,13 +85,13 @@ final class BlockReader {
     }
 
     private List<BlockBody> bodies(final long from, final long count) throws NodeException {
-        final JsonRpc.ResultReader<Optional<BlockBody>> reader = Fields.nullable(BlockBody::read);
+        final JsonRpc.ResultReader<Optional<BlockBody>> reader = StreamedFields.nullable(BlockBody::read);
         final List<RpcCall> calls = LongStream.range(from, from + count)
                 .mapToObj(height -> RpcCall.of(BLOCK, Quantity.of(height), true))
                 .toList();
         final List<BlockBody> bodies = new ArrayList<>();
         long gas = 0;
-        for (final Reply<Optional<BlockBody>> reply : node.nextBatch(reader, calls, BlockDetails.PROBE)) {
+        for (final RpcReply<Optional<BlockBody>> reply : node.nextBatch(reader, calls, BlockDetails.PROBE)) {
             final long height = from + bodies.size();
             // If the full block is too large, request it with transaction ids only.
             final BlockBody body = (reply.succeeded()
@@ -113,14 +113,14 @@ final class BlockReader {
         return bodies;
     }
 
-    private List<Reply<Optional<List<Receipt>>>> receipts(final List<String> hashes) throws NodeException {
+    private List<RpcReply<Optional<List<Receipt>>>> receipts(final List<String> hashes) throws NodeException {
         final List<RpcCall> calls = hashes.stream()
                 .map(hash -> RpcCall.of("eth_getBlockReceipts", hash))
                 .toList();
-        return node.tryAll(Fields.nullable(receipts::ofBlock), calls, BlockDetails.PROBE);
+        return node.tryAll(StreamedFields.nullable(receipts::ofBlock), calls, BlockDetails.PROBE);
     }
 
-    private List<Reply<Map<String, Trace>>> traces(final List<String> hashes) throws NodeException {
+    private List<RpcReply<Map<String, Trace>>> traces(final List<String> hashes) throws NodeException {
         final List<RpcCall> calls = hashes.stream()
                 .map(hash -> RpcCall.of("debug_traceBlockByHash", hash, BlockDetails.TRACER))
                 .toList();

@@ -38,7 +38,7 @@ final class CallTraces {
      * @param outer the transaction's own call; null if the trace was not understood.
      * @param inner the ether transfers made by contracts.
      */
-    record Trace(Movement outer, boolean succeeded, List<Movement> inner) {
+    record Trace(AddressMovement outer, boolean succeeded, List<AddressMovement> inner) {
         static final Trace NOT_UNDERSTOOD = new Trace(null, false, List.of());
 
         boolean matches(final BlockBody.Transaction transaction) {
@@ -52,7 +52,7 @@ final class CallTraces {
     /** Reads the traces of a block, by transaction; those that the node could not trace are missing. */
     static Map<String, Trace> ofBlock(final JsonParser parser) throws IOException {
         final Map<String, Trace> traces = new HashMap<>();
-        Fields.list(parser, CallTraces::entry).forEach(entry -> traces.put(entry.getKey(), entry.getValue()));
+        StreamedFields.list(parser, CallTraces::entry).forEach(entry -> traces.put(entry.getKey(), entry.getValue()));
         return traces;
     }
 
@@ -62,7 +62,7 @@ final class CallTraces {
             parser.skipChildren();
             return Trace.NOT_UNDERSTOOD;
         }
-        final List<Movement> inner = new ArrayList<>();
+        final List<AddressMovement> inner = new ArrayList<>();
         final Frame root = new Frame(0);
         final Deque<Frame> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
@@ -81,7 +81,7 @@ final class CallTraces {
 
     private static Optional<Map.Entry<String, Trace>> entry(final JsonParser parser) throws IOException {
         final List<Trace> result = new ArrayList<>(1);
-        final Fields entry = Fields.read(parser, Set.of("txHash", "error"), (name, fields) -> {
+        final StreamedFields entry = StreamedFields.read(parser, Set.of("txHash", "error"), (name, fields) -> {
             if ("result".equals(name) && result.isEmpty()) {
                 result.add(ofTransaction(parser));
             } else {
@@ -95,7 +95,7 @@ final class CallTraces {
 
     /** A call whose end has not been read yet. Its error may come before or after the calls inside it. */
     private static final class Frame {
-        private final Fields fields = new Fields();
+        private final StreamedFields fields = new StreamedFields();
         private final int firstMovement;
         private boolean isUnderstood = true;
 
@@ -118,22 +118,22 @@ final class CallTraces {
         }
 
         /** Completes this call. {@code caller} is null for the transaction's top-level call. */
-        void end(final Frame caller, final List<Movement> movements) throws NodeException {
+        void end(final Frame caller, final List<AddressMovement> movements) throws NodeException {
             if (fields.has("error")) {
                 movements.subList(firstMovement, movements.size()).clear();
             } else if (caller != null) {
                 caller.isUnderstood &= isUnderstood && addMovement(movements);
-                Fields.checkSize(movements);
+                StreamedFields.checkSize(movements);
             }
         }
 
-        Trace trace(final List<Movement> inner) {
+        Trace trace(final List<AddressMovement> inner) {
             if (!isUnderstood || !VALUE_CALL_TYPES.contains(fields.text("type"))) {
                 return Trace.NOT_UNDERSTOOD;
             }
             try {
                 final String to = fields.has("to") ? fields.address("to") : null;
-                final Movement outer = new Movement(fields.address("from"), to, fields.numberOrZero("value"));
+                final AddressMovement outer = new AddressMovement(fields.address("from"), to, fields.numberOrZero("value"));
                 return new Trace(outer, !fields.has("error"), inner);
             } catch (final NodeException ex) {
                 return Trace.NOT_UNDERSTOOD;
@@ -155,7 +155,7 @@ final class CallTraces {
          * of an unknown type still names its parties, so it need not concern the exchange unless it is one of them.
          * Arbitrum, for one, reports the ether that its system moves under the type {@code INVALID}.
          */
-        private boolean addMovement(final List<Movement> movements) {
+        private boolean addMovement(final List<AddressMovement> movements) {
             final String type = fields.text("type");
             if (NON_VALUE_CALL_TYPES.contains(type) || "0x0".equals(fields.text("value")) || isBlankSelfDestruct()) {
                 return true;
@@ -163,7 +163,7 @@ final class CallTraces {
             try {
                 final BigInteger value = fields.number("value");
                 if (value.signum() > 0) {
-                    movements.add(new Movement(
+                    movements.add(new AddressMovement(
                             fields.address("from"), fields.address("to"), value, !RELIABLE_CALL_TYPES.contains(type)));
                 }
                 return true;

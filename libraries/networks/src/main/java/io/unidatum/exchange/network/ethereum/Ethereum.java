@@ -145,7 +145,7 @@ public final class Ethereum implements Network {
     /** Returns a header's hash. A missing hash is an error, so that it is not mistaken for a reorg. */
     private static String hash(final JsonNode header) throws NodeException {
         if (!header.path("hash").isTextual()) {
-            throw Fields.malformed("the block's hash");
+            throw StreamedFields.malformed("the block's hash");
         }
         return header.path("hash").asText();
     }

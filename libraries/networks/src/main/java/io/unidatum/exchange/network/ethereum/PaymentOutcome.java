@@ -38,10 +38,10 @@ public enum PaymentOutcome {
     private static PaymentOutcome at(final JsonRpc node, final NetworkSettings network, final Payment payment)
             throws NodeException {
         for (final String id : payment.ids()) {
-            final Optional<Fields> receipt;
+            final Optional<StreamedFields> receipt;
             try {
                 receipt = node.call(
-                        Fields.nullable(parser -> Fields.read(parser, RECEIPT)), "eth_getTransactionReceipt", id);
+                        StreamedFields.nullable(parser -> StreamedFields.read(parser, RECEIPT)), "eth_getTransactionReceipt", id);
             } catch (final NodeException ex) {
                 if (ex.isTooLarge()) {
                     return EXECUTED;

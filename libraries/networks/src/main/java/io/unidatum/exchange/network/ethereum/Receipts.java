@@ -38,7 +38,7 @@ final class Receipts {
             BigInteger fee,
             List<TokenTransfer> transfers) {}
 
-    record TokenTransfer(String transaction, String asset, Movement movement) {}
+    record TokenTransfer(String transaction, String asset, AddressMovement movement) {}
 
     Receipts(final NetworkSettings settings) {
         for (final NetworkAsset asset : settings.assets()) {
@@ -61,12 +61,12 @@ final class Receipts {
     }
 
     List<Receipt> ofBlock(final JsonParser parser) throws IOException {
-        return Fields.list(parser, Fields.nullable(this::ofTransaction));
+        return StreamedFields.list(parser, StreamedFields.nullable(this::ofTransaction));
     }
 
     Receipt ofTransaction(final JsonParser parser) throws IOException {
         final List<List<TokenTransfer>> logs = new ArrayList<>(1);
-        final Fields receipt = Fields.read(parser, RECEIPT, (name, fields) -> {
+        final StreamedFields receipt = StreamedFields.read(parser, RECEIPT, (name, fields) -> {
             if ("logs".equals(name) && logs.isEmpty()) {
                 logs.add(transfers(parser));
             } else {
@@ -74,7 +74,7 @@ final class Receipts {
             }
         });
         if (logs.isEmpty()) {
-            throw Fields.malformed("a receipt's logs");
+            throw StreamedFields.malformed("a receipt's logs");
         }
         return new Receipt(
                 receipt.word("transactionHash"),
@@ -86,16 +86,16 @@ final class Receipts {
     }
 
     List<TokenTransfer> transfers(final JsonParser parser) throws IOException {
-        return Fields.list(parser, this::transfer);
+        return StreamedFields.list(parser, this::transfer);
     }
 
     /** Parses a listed token's transfer. Any contract can emit a Transfer event, but only under its own address. */
     private Optional<TokenTransfer> transfer(final JsonParser parser) throws IOException {
         final List<String> topics = new ArrayList<>();
-        final Fields log = Fields.read(parser, LOG, (name, fields) -> {
+        final StreamedFields log = StreamedFields.read(parser, LOG, (name, fields) -> {
             final boolean mayBeListed = !fields.has("address") || tokens.containsKey(fields.text("address"));
             if (mayBeListed && "topics".equals(name)) {
-                topics.addAll(Fields.list(parser, each -> Optional.of(Fields.text(each))));
+                topics.addAll(StreamedFields.list(parser, each -> Optional.of(StreamedFields.text(each))));
             } else if (mayBeListed && "data".equals(name)) {
                 fields.take(name, parser);
             } else {
@@ -106,16 +106,16 @@ final class Receipts {
         if (asset == null) {
             return Optional.empty();
         }
-        if (topics.isEmpty() || !topics.stream().allMatch(Fields::isWord)) {
-            throw Fields.malformed("valid topics in an event of " + asset);
+        if (topics.isEmpty() || !topics.stream().allMatch(StreamedFields::isWord)) {
+            throw StreamedFields.malformed("valid topics in an event of " + asset);
         }
         if (!TRANSFER.equals(topics.get(0))) {
             return Optional.empty();
         }
         if (topics.size() != TRANSFER_TOPICS) {
-            throw Fields.malformed("sender and recipient in a transfer of " + asset);
+            throw StreamedFields.malformed("sender and recipient in a transfer of " + asset);
         }
-        final Movement movement = new Movement(address(topics.get(1)), address(topics.get(2)), log.number("data"));
+        final AddressMovement movement = new AddressMovement(address(topics.get(1)), address(topics.get(2)), log.number("data"));
         return movement.units().signum() == 0
                 ? Optional.empty()
                 : Optional.of(new TokenTransfer(log.word("transactionHash"), asset, movement));

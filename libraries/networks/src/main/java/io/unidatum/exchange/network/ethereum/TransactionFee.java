@@ -24,14 +24,14 @@ final class TransactionFee {
 
     private TransactionFee() {}
 
-    static BigInteger of(final Fields receipt) throws NodeException {
+    static BigInteger of(final StreamedFields receipt) throws NodeException {
         final BigInteger gas = receipt.number("gasUsed").multiply(receipt.numberOrZero("effectiveGasPrice"));
         // Rollups also charge for the data that they publish on Ethereum.
         return gas.add(receipt.numberOrZero("l1Fee")).add(operatorFee(receipt));
     }
 
     /** The OP Stack's upgrade Jovian changed the scalar's unit, and added the field that tells its receipts apart. */
-    private static BigInteger operatorFee(final Fields receipt) throws NodeException {
+    private static BigInteger operatorFee(final StreamedFields receipt) throws NodeException {
         final BigInteger scaled = receipt.number("gasUsed").multiply(receipt.numberOrZero("operatorFeeScalar"));
         final BigInteger variable =
                 receipt.has("daFootprintGasScalar") ? scaled.multiply(JOVIAN_FACTOR) : scaled.divide(ISTHMUS_DIVISOR);

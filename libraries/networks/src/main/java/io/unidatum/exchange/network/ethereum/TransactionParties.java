@@ -3,8 +3,8 @@ package io.unidatum.exchange.network.ethereum;
 import com.fasterxml.jackson.core.JsonParser;
 import io.unidatum.exchange.network.JsonRpc;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.Reply;
 import io.unidatum.exchange.network.RpcCall;
+import io.unidatum.exchange.network.RpcReply;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -24,12 +24,12 @@ public record TransactionParties(String sender, String recipient) {
         final List<RpcCall> calls = ids.stream()
                 .map(id -> RpcCall.of("eth_getTransactionByHash", id))
                 .toList();
-        final List<Reply<Optional<TransactionParties>>> replies =
-                new JsonRpc(node).tryAll(Fields.nullable(TransactionParties::read), calls, RpcCall.of("eth_chainId"));
+        final List<RpcReply<Optional<TransactionParties>>> replies =
+                new JsonRpc(node).tryAll(StreamedFields.nullable(TransactionParties::read), calls, RpcCall.of("eth_chainId"));
         final Map<String, TransactionParties> found = new HashMap<>();
         for (int i = 0; i < ids.size(); i++) {
             final String id = ids.get(i);
-            final Reply<Optional<TransactionParties>> reply = replies.get(i);
+            final RpcReply<Optional<TransactionParties>> reply = replies.get(i);
             if (reply.succeeded() || reply.failure().isPassing()) {
                 reply.get().ifPresent(parties -> found.put(id, parties));
             }
@@ -38,7 +38,7 @@ public record TransactionParties(String sender, String recipient) {
     }
 
     private static TransactionParties read(final JsonParser parser) throws IOException {
-        final Fields fields = Fields.read(parser, Set.of("from", "to"), (name, others) -> parser.skipChildren());
+        final StreamedFields fields = StreamedFields.read(parser, Set.of("from", "to"), (name, others) -> parser.skipChildren());
         return new TransactionParties(
                 EthereumAddress.canonical(fields.address("from")).orElseThrow(),
                 fields.has("to")

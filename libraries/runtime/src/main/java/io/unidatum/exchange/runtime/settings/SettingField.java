@@ -26,7 +26,7 @@ public final class SettingField {
             "MS", ChronoUnit.MILLIS, "S", ChronoUnit.SECONDS, "MINUTES", ChronoUnit.MINUTES, "HOURS", ChronoUnit.HOURS);
 
     private static final Map<Class<?>, String> TYPE_LABELS =
-            Map.of(boolean.class, "BOOLEAN", Path.class, "PATH", URI.class, "URL", Endpoints.class, "HOST:PORT");
+            Map.of(boolean.class, "BOOLEAN", Path.class, "PATH", URI.class, "URL", EndpointList.class, "HOST:PORT");
 
     /** Default descriptions of the valid values, by field type. */
     private static final Map<Class<?>, String> ALLOWED = Map.of(
@@ -36,7 +36,7 @@ public final class SettingField {
             "a path",
             URI.class,
             "an address such as http://HOST:PORT",
-            Endpoints.class,
+            EndpointList.class,
             "HOST:PORT, or several, separated by commas",
             Secret.class,
             "a secret, not allowed as an option");

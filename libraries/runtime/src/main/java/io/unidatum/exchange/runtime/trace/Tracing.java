@@ -40,11 +40,11 @@ public final class Tracing implements AutoCloseable {
     private final TraceSettings settings;
     private final SdkTracerProvider provider;
     private final Tracer tracer;
-    private final RequestIds ids;
+    private final RequestTraceIds ids;
     private long secondNs = System.nanoTime();
     private int spansThisSecond;
 
-    private Tracing(final TraceSettings settings, final RequestIds ids, final SdkTracerProvider provider) {
+    private Tracing(final TraceSettings settings, final RequestTraceIds ids, final SdkTracerProvider provider) {
         this.settings = settings;
         this.ids = ids;
         this.provider = provider;
@@ -60,7 +60,7 @@ public final class Tracing implements AutoCloseable {
                 .setEndpoint(settings.endpoint().toString())
                 .setTimeout(SEND_TIMEOUT)
                 .build();
-        final RequestIds ids = new RequestIds();
+        final RequestTraceIds ids = new RequestTraceIds();
         return new Tracing(
                 settings,
                 ids,
@@ -89,7 +89,7 @@ public final class Tracing implements AutoCloseable {
     }
 
     /** Records a span if the request is sampled and the rate limit allows it. */
-    public synchronized void recordSpan(final long requestIdHigh, final long requestIdLow, final Step step) {
+    public synchronized void recordSpan(final long requestIdHigh, final long requestIdLow, final TraceStep step) {
         if (!isTraced(requestIdHigh, requestIdLow) || !isWithinLimit()) {
             return;
         }

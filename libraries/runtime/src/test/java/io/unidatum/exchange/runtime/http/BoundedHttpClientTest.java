@@ -72,7 +72,7 @@ class BoundedHttpClientTest {
         });
         server.start();
         try {
-            final HttpRequest request = Requests.to(
+            final HttpRequest request = HttpRequests.to(
                             "http://127.0.0.1:" + server.getAddress().getPort())
                     .build();
 

@@ -82,8 +82,8 @@ class TracingTest {
                 .isFalse();
     }
 
-    private static Step step(final String name, final boolean isRoot) {
+    private static TraceStep step(final String name, final boolean isRoot) {
         final long nowNs = System.nanoTime();
-        return new Step(name, isRoot, nowNs - 1_000_000, nowNs, Attributes.empty());
+        return new TraceStep(name, isRoot, nowNs - 1_000_000, nowNs, Attributes.empty());
     }
 }

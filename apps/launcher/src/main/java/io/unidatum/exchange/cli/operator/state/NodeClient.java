@@ -7,7 +7,7 @@ import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.Requests;
+import io.unidatum.exchange.runtime.http.HttpRequests;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
@@ -72,7 +72,7 @@ final class NodeClient {
                 .forEach((name, value) ->
                         url.append('&').append(name).append('=').append(value));
         url.append(credentials.getOrDefault(node.memberId(), ""));
-        return HTTP.sendForBytes(Requests.to(url.toString()).build());
+        return HTTP.sendForBytes(HttpRequests.to(url.toString()).build());
     }
 
     private static String sign(final Ed25519Key operator, final String challenge) {

@@ -13,7 +13,7 @@ import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.runtime.settings.Endpoints;
+import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.site.LeaseHolder;
 import io.unidatum.exchange.runtime.site.SiteLease;
 import io.unidatum.exchange.runtime.site.Witness;
@@ -129,7 +129,7 @@ final class TwoSites implements AutoCloseable {
         options.firstSite = first.members();
         options.secret = SECRET;
         options.leaseClock = leaseClock;
-        options.postgres = Endpoints.of(unreachable.ingress());
+        options.postgres = EndpointList.of(unreachable.ingress());
         options.postgresPort = relayPort + member;
         changes.accept(options);
         standbys[member] = Standby.launch(context(member), options);

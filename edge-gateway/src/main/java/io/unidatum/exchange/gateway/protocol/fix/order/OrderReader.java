@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderSpec;
-import io.unidatum.exchange.protocol.OrderTerms;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -167,7 +167,7 @@ record OrderReader(InstrumentDirectory instruments) {
                     default ->
                         throw new IncorrectTagValue(quickfix.field.TimeInForce.FIELD, text, "must be 0, 1, 3, 4 or 6");
                 };
-        return OrderTerms.timeInForce(type, requested);
+        return OrderTermRules.timeInForce(type, requested);
     }
 
     private static long expireTime(final FieldMap fields, final TimeInForce timeInForce)

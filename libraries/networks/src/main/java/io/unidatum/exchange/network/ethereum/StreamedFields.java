@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Selected fields of a JSON object that is read from a stream. All other fields are skipped without being held in
  * memory. A field that is required but missing is an error, never a zero.
  */
-final class Fields {
+final class StreamedFields {
     /**
      * The maximum number of items kept from a response, above which it is rejected. This is several times the number of
      * transactions or transfers that fit into a block of 200 million gas.
@@ -35,7 +35,7 @@ final class Fields {
 
     private final Map<String, String> values = new HashMap<>();
 
-    static Fields read(final JsonParser parser, final Set<String> wanted) throws IOException {
+    static StreamedFields read(final JsonParser parser, final Set<String> wanted) throws IOException {
         return read(parser, wanted, (name, fields) -> parser.skipChildren());
     }
 
@@ -43,11 +43,11 @@ final class Fields {
      * Reads an object and keeps the wanted fields. Any other non-null field is passed to {@code other}, which must
      * consume its value.
      */
-    static Fields read(final JsonParser parser, final Set<String> wanted, final OtherField other) throws IOException {
+    static StreamedFields read(final JsonParser parser, final Set<String> wanted, final OtherField other) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw malformed("an object");
         }
-        final Fields fields = new Fields();
+        final StreamedFields fields = new StreamedFields();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             final String name = parser.currentName();
             if (parser.nextToken() == JsonToken.VALUE_NULL) {
@@ -149,6 +149,6 @@ final class Fields {
     /** Consumes the parser's current value. */
     @FunctionalInterface
     interface OtherField {
-        void read(String name, Fields readSoFar) throws IOException;
+        void read(String name, StreamedFields readSoFar) throws IOException;
     }
 }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.runtime.trace;
 import io.opentelemetry.sdk.trace.IdGenerator;
 
 /** Supplies trace and span ids derived from a request id instead of random ones. Not thread safe. */
-final class RequestIds implements IdGenerator {
+final class RequestTraceIds implements IdGenerator {
     private String traceId;
     private String spanId;
 

@@ -16,11 +16,11 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
  * Applies order events other than fills to the view. Rest and refill events carry only the displayed quantity, so the
  * open quantity is derived from acceptance, fills, reductions and amendments.
  */
-final class OrderEvents {
+final class OrderEventApplier {
     private final ViewChanges changes;
     private final ViewState state;
 
-    OrderEvents(final ViewChanges changes) {
+    OrderEventApplier(final ViewChanges changes) {
         this.changes = changes;
         this.state = changes.state;
     }

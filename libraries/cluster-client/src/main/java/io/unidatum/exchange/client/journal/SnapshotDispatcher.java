@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import org.agrona.DirectBuffer;
 
 /** Validates the messages of one snapshot and forwards them to a handler. Independent of Aeron; not reusable. */
-final class SnapshotReader {
+final class SnapshotDispatcher {
     private final SnapshotMessageHandler handler;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotHeaderDecoder snapshotHeader = new SnapshotHeaderDecoder();
@@ -20,7 +20,7 @@ final class SnapshotReader {
     private int lastTemplateId;
     private boolean isComplete;
 
-    SnapshotReader(final SnapshotMessageHandler handler) {
+    SnapshotDispatcher(final SnapshotMessageHandler handler) {
         this.handler = handler;
     }
 

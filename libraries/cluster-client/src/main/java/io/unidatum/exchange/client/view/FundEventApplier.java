@@ -9,12 +9,12 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 
 /** Applies deposits, adjustments, transfers, withdrawals and withdrawal rules to the view. */
-final class FundEvents {
+final class FundEventApplier {
     private static final long HOUSE_ACCOUNT = 2;
 
     private final ViewChanges changes;
 
-    FundEvents(final ViewChanges changes) {
+    FundEventApplier(final ViewChanges changes) {
         this.changes = changes;
     }
 

@@ -7,8 +7,8 @@ import java.math.BigInteger;
  *
  * @param isDoubtful whether it comes from a kind of call that tracers are not known to report correctly.
  */
-record Movement(String from, String to, BigInteger units, boolean isDoubtful) {
-    Movement(final String from, final String to, final BigInteger units) {
+record AddressMovement(String from, String to, BigInteger units, boolean isDoubtful) {
+    AddressMovement(final String from, final String to, final BigInteger units) {
         this(from, to, units, false);
     }
 }

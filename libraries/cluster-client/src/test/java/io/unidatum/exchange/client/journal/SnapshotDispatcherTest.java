@@ -10,12 +10,12 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-class SnapshotReaderTest {
+class SnapshotDispatcherTest {
     private static final JournalPoint POINT = new JournalPoint(12, 960, 99);
 
     private final List<Integer> templateIds = new ArrayList<>();
-    private final SnapshotReader reader =
-            new SnapshotReader((templateId, buffer, offset, blockLength, version) -> templateIds.add(templateId));
+    private final SnapshotDispatcher reader =
+            new SnapshotDispatcher((templateId, buffer, offset, blockLength, version) -> templateIds.add(templateId));
 
     @Test
     void shouldPassOnACompleteSnapshot() {
@@ -59,7 +59,7 @@ class SnapshotReaderTest {
             final int index = bit / 8 % damaged.capacity();
             damaged.putByte(index, (byte) (damaged.getByte(index) ^ (1 << (bit % 8))));
             messages.set(message, new UnsafeBuffer(damaged, 0, damaged.capacity() - cut));
-            final SnapshotReader checked = new SnapshotReader((templateId, buffer, offset, blockLength, version) -> {});
+            final SnapshotDispatcher checked = new SnapshotDispatcher((templateId, buffer, offset, blockLength, version) -> {});
             try {
                 messages.forEach(each -> checked.onMessage(each, 0, each.capacity()));
             } catch (final MalformedFrameException ex) {

@@ -17,11 +17,11 @@ import io.unidatum.exchange.sbe.event.PrincipalChangedDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 
 /** Applies administrative events to the view: assets, instruments, fee tiers and principals. */
-final class AdministrationEvents {
+final class AdministrationEventApplier {
     private final ViewChanges changes;
     private final ViewState state;
 
-    AdministrationEvents(final ViewChanges changes) {
+    AdministrationEventApplier(final ViewChanges changes) {
         this.changes = changes;
         this.state = changes.state;
     }

@@ -8,11 +8,11 @@ import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
 /** Applies trades to the view, updating both orders, both accounts' balances and positions, and the last price. */
-final class TradeEvents {
+final class TradeEventApplier {
     private final ViewChanges changes;
     private final ViewState state;
 
-    TradeEvents(final ViewChanges changes) {
+    TradeEventApplier(final ViewChanges changes) {
         this.changes = changes;
         this.state = changes.state;
     }

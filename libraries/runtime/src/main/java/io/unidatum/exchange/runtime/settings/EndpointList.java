@@ -3,11 +3,11 @@ package io.unidatum.exchange.runtime.settings;
 import java.util.List;
 
 /** The host:port addresses of a component's instances, in instance order. */
-public record Endpoints(List<String> all) {
+public record EndpointList(List<String> all) {
     private static final int MAX_ENDPOINTS = 9;
     private static final int MAX_PORT = 65_535;
 
-    public Endpoints {
+    public EndpointList {
         all = List.copyOf(all);
     }
 
@@ -17,12 +17,12 @@ public record Endpoints(List<String> all) {
      * @param text comma-separated host:port pairs.
      * @throws IllegalArgumentException if an entry is malformed or there are too many.
      */
-    public static Endpoints of(final String text) {
+    public static EndpointList of(final String text) {
         final List<String> all = List.of(text.split(" *, *"));
-        if (all.size() > MAX_ENDPOINTS || !all.stream().allMatch(Endpoints::isEndpoint)) {
+        if (all.size() > MAX_ENDPOINTS || !all.stream().allMatch(EndpointList::isEndpoint)) {
             throw new IllegalArgumentException();
         }
-        return new Endpoints(all);
+        return new EndpointList(all);
     }
 
     private static boolean isEndpoint(final String text) {

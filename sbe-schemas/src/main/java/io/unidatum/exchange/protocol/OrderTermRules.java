@@ -9,13 +9,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Stateless validation of a new order's terms, shared by the state machine and by code that predicts its response.
  * Prices and quantities are in units of 10<sup>-8</sup>; 0 means not set.
  */
-public final class OrderTerms {
+public final class OrderTermRules {
     /** Bounds the number of trades that one taker can generate against a single iceberg. */
     private static final int MAX_ICEBERG_PARTS = 100;
 
     private static final int MAX_TRAILING_RATE = 999_999;
 
-    private OrderTerms() {}
+    private OrderTermRules() {}
 
     /** Order fields that are valid only for certain order types. */
     public enum Term {

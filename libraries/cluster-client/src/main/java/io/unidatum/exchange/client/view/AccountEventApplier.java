@@ -13,10 +13,10 @@ import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 
 /** Applies account events to the view: status, limits, API keys, connections and dead-man timers. */
-final class AccountEvents {
+final class AccountEventApplier {
     private final ViewChanges changes;
 
-    AccountEvents(final ViewChanges changes) {
+    AccountEventApplier(final ViewChanges changes) {
         this.changes = changes;
     }
 

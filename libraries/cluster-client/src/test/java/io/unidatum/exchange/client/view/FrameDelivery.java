@@ -11,7 +11,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Delivers the events in a state machine's frames to a handler, as a journal reader would. */
-final class FrameEvents implements JournalSink {
+final class FrameDelivery implements JournalSink {
     private final List<JournalHandler> handlers = new ArrayList<>();
     private final FrameReader frame = new FrameReader();
 

@@ -10,8 +10,8 @@ import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
 
 /** Builds requests to URLs that an operator has configured. */
-public final class Requests {
-    private Requests() {}
+public final class HttpRequests {
+    private HttpRequests() {}
 
     /**
      * Starts a request. The JDK's client rejects host names with an underscore, which containers often have, so such a

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.network;
 
 /** The outcome of one call in a batch. Exactly one of the two components is null. */
-public record Reply<T>(T result, NodeException failure) {
-    static <T> Reply<T> failed(final NodeException failure) {
-        return new Reply<>(null, failure);
+public record RpcReply<T>(T result, NodeException failure) {
+    static <T> RpcReply<T> failed(final NodeException failure) {
+        return new RpcReply<>(null, failure);
     }
 
     public boolean succeeded() {
