@@ -16,15 +16,15 @@ public final class OrderCopy {
 
     public OrderCopy(final Connection connection) throws SQLException {
         this.connection = connection;
-        execute("CREATE TEMPORARY TABLE " + TABLE + " AS SELECT " + String.join(", ", OrderColumns.NAMES)
+        execute("CREATE TEMPORARY TABLE " + TABLE + " AS SELECT " + String.join(", ", OrderColumnWriter.NAMES)
                 + " FROM orders WITH NO DATA");
     }
 
     /** Makes an order the table's only row. */
     public void write(final OrderSpec spec, final OrderState state) throws SQLException {
         execute("DELETE FROM " + TABLE);
-        final CopyRows rows = new CopyRows(TABLE, OrderColumns.NAMES.toArray(String[]::new));
-        OrderColumns.write(rows.row(), spec, state);
+        final CopyRows rows = new CopyRows(TABLE, OrderColumnWriter.NAMES.toArray(String[]::new));
+        OrderColumnWriter.write(rows.row(), spec, state);
         rows.copyTo(connection.unwrap(PGConnection.class));
     }
 

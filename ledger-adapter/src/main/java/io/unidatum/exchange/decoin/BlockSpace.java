@@ -21,7 +21,7 @@ final class BlockSpace {
     private final SettlementContext context;
     private final DecoinNodeClient client;
     private final WalletBook book;
-    private final NodeSurvey survey;
+    private final DecoinNodeSurvey survey;
     private CompletableFuture<List<NodeTransaction>> mempool;
     private long othersPending;
     private long requestedAtMs = Long.MIN_VALUE / 2;
@@ -33,7 +33,7 @@ final class BlockSpace {
             final SettlementContext context,
             final DecoinNodeClient client,
             final WalletBook book,
-            final NodeSurvey survey) {
+            final DecoinNodeSurvey survey) {
         this.context = context;
         this.client = client;
         this.book = book;

@@ -26,7 +26,7 @@ final class SettlementSession {
     private final SettlementCounts counts;
     private final TransferUpdates updates = new TransferUpdates();
     private final ChainGuard guard;
-    private final NodeSurvey survey;
+    private final DecoinNodeSurvey survey;
     private final BlockSpace space;
     private final Submitter submitter;
     private final Tracker tracker;
@@ -70,7 +70,7 @@ final class SettlementSession {
         if (control.stopReason() != null) {
             guard.stop(control.stopReason());
         }
-        survey = new NodeSurvey(client, book, context.retryMs);
+        survey = new DecoinNodeSurvey(client, book, context.retryMs);
         space = new BlockSpace(context, client, book, survey);
         submitter = new Submitter(context, client, guard, updates, book);
         tracker = new Tracker(context, client, guard, updates, book);
@@ -131,7 +131,7 @@ final class SettlementSession {
         return guard;
     }
 
-    NodeSurvey survey() {
+    DecoinNodeSurvey survey() {
         return survey;
     }
 

@@ -61,7 +61,7 @@ final class ChangedOrders {
     }
 
     private static ColumnArrays changesOf(final Partitions.Range range) {
-        final boolean isCompact = range.table() == OrderTable.COMPACT;
+        final boolean isCompact = range.table() == StoredOrderTable.COMPACT;
         return new ColumnArrays(
                 COLUMNS,
                 UPDATE.replace("$table", range.table().sqlName)

@@ -13,7 +13,7 @@ final class CommitTrace {
     }
 
     /** Called after a batch commits. {@code beganNs} is the transaction's start on the monotonic clock. */
-    void onCommitted(final OrderRows orders, final long beganNs) {
+    void onCommitted(final BatchOrderRows orders, final long beganNs) {
         if (!tracing.isOn()) {
             return;
         }

@@ -85,7 +85,7 @@ final class FundsTranslator {
             if (income > 0) {
                 batch.balances.set(ReservedAccounts.HOUSE, asset, event.houseAvailable(), event.houseHeld(), sequence);
             }
-            final LedgerRows ledger = batch.ledger;
+            final DoubleEntryRows ledger = batch.ledger;
             ledger.move(
                     sequence, time, LedgerKind.WITHDRAWAL, asset, account, CounterAccounts.WITHDRAWALS, event.amount());
             // The customer pays the quoted fee to the house, which pays the network fee out of it.

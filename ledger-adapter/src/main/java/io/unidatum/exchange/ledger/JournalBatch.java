@@ -15,9 +15,9 @@ import org.postgresql.PGConnection;
 final class JournalBatch {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    final OrderRows orders = new OrderRows();
+    final BatchOrderRows orders = new BatchOrderRows();
     final BalanceRows balances = new BalanceRows();
-    final LedgerRows ledger = new LedgerRows();
+    final DoubleEntryRows ledger = new DoubleEntryRows();
     final PositionRows positions = new PositionRows();
     final CandleRows candles = new CandleRows();
     final ReferenceRows reference = new ReferenceRows();

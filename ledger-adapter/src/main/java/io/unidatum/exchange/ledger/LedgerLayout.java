@@ -21,12 +21,12 @@ record LedgerLayout(boolean isCompact, long firstOrderId) {
     }
 
     /** Returns the table that receives new orders. */
-    OrderTable newOrders() {
-        return isCompact ? OrderTable.COMPACT : OrderTable.ORIGINAL;
+    StoredOrderTable newOrders() {
+        return isCompact ? StoredOrderTable.COMPACT : StoredOrderTable.ORIGINAL;
     }
 
-    OrderTable tableOf(final long orderId) {
-        return isCompact && orderId < firstOrderId ? OrderTable.EARLY : newOrders();
+    StoredOrderTable tableOf(final long orderId) {
+        return isCompact && orderId < firstOrderId ? StoredOrderTable.EARLY : newOrders();
     }
 
     String entryTable() {

@@ -67,7 +67,7 @@ final class Partitions {
 
     /** Returns the partition that an order is in or, if that is unknown, the whole of its table. */
     Range of(final long orderId) {
-        final OrderTable table = layout.tableOf(orderId);
+        final StoredOrderTable table = layout.tableOf(orderId);
         final Map.Entry<Long, Range> entry = rangeByFirstOrder.floorEntry(orderId);
         return entry == null || entry.getValue().table != table
                 ? new Range(table, 0, END_OF_TIME_MICROS)
@@ -86,12 +86,12 @@ final class Partitions {
         rangeByFirstOrder.clear();
         newest = null;
         if (layout.isCompact()) {
-            load(connection, OrderTable.EARLY);
+            load(connection, StoredOrderTable.EARLY);
         }
         load(connection, layout.newOrders());
     }
 
-    private void load(final Connection connection, final OrderTable table) throws SQLException {
+    private void load(final Connection connection, final StoredOrderTable table) throws SQLException {
         Sql.each(
                 connection,
                 LOAD.replace("$table", table.sqlName),
@@ -107,7 +107,7 @@ final class Partitions {
     }
 
     /** A partition's time range in epoch microseconds. The end is exclusive. */
-    record Range(OrderTable table, long fromMicros, long toMicros) {
+    record Range(StoredOrderTable table, long fromMicros, long toMicros) {
         boolean contains(final long micros) {
             return micros >= fromMicros && micros < toMicros;
         }

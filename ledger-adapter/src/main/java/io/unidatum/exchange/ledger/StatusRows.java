@@ -38,8 +38,8 @@ final class StatusRows {
         final List<Change> changes = new ArrayList<>(triggers);
         for (final List<OrderRow> orders : orderLists) {
             for (final OrderRow order : orders) {
-                final OrderTable table = order.isNew ? layout.newOrders() : layout.tableOf(order.orderId);
-                if (table != OrderTable.COMPACT && order.isCancelledOrExpired()) {
+                final StoredOrderTable table = order.isNew ? layout.newOrders() : layout.tableOf(order.orderId);
+                if (table != StoredOrderTable.COMPACT && order.isCancelledOrExpired()) {
                     changes.add(Change.latestOf(order, order.status));
                 }
             }

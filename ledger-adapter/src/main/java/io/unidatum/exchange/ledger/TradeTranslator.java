@@ -88,12 +88,12 @@ final class TradeTranslator {
             batch.positions.fill(maker, event.instrumentId(), !takerBuys, quantity, notional, sequence);
             batch.positions.fill(taker, event.instrumentId(), takerBuys, quantity, notional, sequence);
         }
-        batch.ledger.trade(new LedgerRows.Trade(
+        batch.ledger.trade(new DoubleEntryRows.Trade(
                 sequence,
                 time,
                 assets,
-                new LedgerRows.Party(maker, makerFee),
-                new LedgerRows.Party(taker, takerFee),
+                new DoubleEntryRows.Party(maker, makerFee),
+                new DoubleEntryRows.Party(taker, takerFee),
                 takerBuys,
                 quantity,
                 notional));

@@ -92,7 +92,7 @@ class BlockSpaceTest {
     @Test
     void shouldNotTakeAnAnswerForFreshThatWaitedThroughAPause() throws Exception {
         final WalletBook book = new WalletBook(new WalletLayout(CustodyMode.POOLED, 1), List.of());
-        final NodeSurvey survey = new NodeSurvey(harness.client(), book, 0);
+        final DecoinNodeSurvey survey = new DecoinNodeSurvey(harness.client(), book, 0);
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntil("the node is surveyed", () -> {
             survey.doWork(0);

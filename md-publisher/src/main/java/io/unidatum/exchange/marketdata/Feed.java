@@ -18,7 +18,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  *
  * <p>Nothing is published before {@link #goLive}, so replayed history does not appear as live data. Not thread safe.
  */
-final class Feed implements MarketListener {
+final class Feed implements PublishedMarketListener {
     private static final int RESENT_TRADES = 50;
     /** A resync resends trades up to this age, so a shorter outage loses none unless the trade history overflows. */
     private static final long RESENT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -35,7 +35,7 @@ final class Feed implements MarketListener {
     private static final int WINDOW_LENGTH = FeedLayout.TERM_LENGTH / 2;
 
     private final FeedEncoder encoder = new FeedEncoder();
-    private final SnapshotSchedule snapshots = new SnapshotSchedule();
+    private final BookSnapshotSchedule snapshots = new BookSnapshotSchedule();
     private final Long2ObjectHashMap<Sent> sentById = new Long2ObjectHashMap<>();
     private final List<Long> resyncsDueNs = new ArrayList<>();
     private final Publication publication;
@@ -44,7 +44,7 @@ final class Feed implements MarketListener {
     private final long tickerIntervalNs;
     private boolean live;
     private int receivers;
-    private Market resending;
+    private PublishedMarket resending;
     private int nextResync;
     private int marketsToResync;
     private long nextResyncNs;
@@ -98,7 +98,7 @@ final class Feed implements MarketListener {
     }
 
     @Override
-    public void onTrade(final Market market, final LastTrade trade) {
+    public void onTrade(final PublishedMarket market, final LastTrade trade) {
         final Sent sent = sent(market);
         if (!live || (!sent.hasPendingTrades && offer(encoder.trade(market, trade)))) {
             sent.tradesTo = trade.instrumentSequence();
@@ -108,18 +108,18 @@ final class Feed implements MarketListener {
     }
 
     @Override
-    public boolean onBookChange(final Market market) {
+    public boolean onBookChange(final PublishedMarket market) {
         final boolean isTaken = sendUpdate(market);
         orders.publish(market);
         return isTaken;
     }
 
     @Override
-    public void onRenumbered(final Market market) {
+    public void onRenumbered(final PublishedMarket market) {
         orders.onRenumbered(market);
     }
 
-    private boolean sendUpdate(final Market market) {
+    private boolean sendUpdate(final PublishedMarket market) {
         if (!live) {
             return true;
         }
@@ -139,7 +139,7 @@ final class Feed implements MarketListener {
     }
 
     /** Sends the periodic messages that are due, given the last applied event, and returns a work count. */
-    int doWork(final long nowNs, final Markets markets, final long journalSequence, final long journalTime) {
+    int doWork(final long nowNs, final PublishedMarkets markets, final long journalSequence, final long journalTime) {
         lastWorkNs = nowNs;
         if (!live) {
             return 0;
@@ -172,7 +172,7 @@ final class Feed implements MarketListener {
             tickersDueNs = nowNs + tickerIntervalNs;
             sentCount += sendChangedTickers(markets);
         }
-        final Market market = isBackPressured(publication) ? null : snapshots.poll(nowNs, markets.all());
+        final PublishedMarket market = isBackPressured(publication) ? null : snapshots.poll(nowNs, markets.all());
         if (market != null) {
             sendSnapshot(market);
             sendTicker(market);
@@ -201,21 +201,21 @@ final class Feed implements MarketListener {
      * Resyncs the next market. After back pressure, the next call retries the same market. Resyncing all markets in one
      * call could exceed the publication window.
      */
-    private void resyncNext(final Markets markets, final long journalTime) {
+    private void resyncNext(final PublishedMarkets markets, final long journalTime) {
         if (resend(markets.all().get(nextResync), journalTime - RESENT_NS)) {
             nextResync = (nextResync + 1) % markets.all().size();
             marketsToResync--;
         }
     }
 
-    private boolean resend(final Market market, final long youngerThan) {
+    private boolean resend(final PublishedMarket market, final long youngerThan) {
         final long positionBefore = publication.position();
         if (!sendSnapshot(market)) {
             return false;
         }
-        nextResyncNs = lastWorkNs + SnapshotSchedule.pauseNs((int) (publication.position() - positionBefore));
+        nextResyncNs = lastWorkNs + BookSnapshotSchedule.pauseNs((int) (publication.position() - positionBefore));
         sendTicker(market);
-        final List<LastTrade> newestFirst = market.tradesAfter(0, Market.MAX_RECENT_TRADES);
+        final List<LastTrade> newestFirst = market.tradesAfter(0, PublishedMarket.MAX_RECENT_TRADES);
         int count = Math.min(RESENT_TRADES, newestFirst.size());
         while (count < newestFirst.size() && newestFirst.get(count).time() > youngerThan) {
             count++;
@@ -243,9 +243,9 @@ final class Feed implements MarketListener {
         return resending == null;
     }
 
-    private int sendChangedTickers(final Markets markets) {
+    private int sendChangedTickers(final PublishedMarkets markets) {
         int sentCount = 0;
-        for (final Market market : markets.all()) {
+        for (final PublishedMarket market : markets.all()) {
             final Sent sent = sent(market);
             if (sent.tickerSequence != market.sequence()
                     || sent.tickerMinute != market.window().newestMinute()) {
@@ -256,7 +256,7 @@ final class Feed implements MarketListener {
         return sentCount;
     }
 
-    private boolean sendSnapshot(final Market market) {
+    private boolean sendSnapshot(final PublishedMarket market) {
         if (isBackPressured(publication) || !offer(encoder.snapshot(market))) {
             return false;
         }
@@ -264,7 +264,7 @@ final class Feed implements MarketListener {
         return true;
     }
 
-    private void sendTicker(final Market market) {
+    private void sendTicker(final PublishedMarket market) {
         if (offer(encoder.ticker(market))) {
             final Sent sent = sent(market);
             sent.tickerSequence = market.sequence();
@@ -272,14 +272,14 @@ final class Feed implements MarketListener {
         }
     }
 
-    private boolean sendWaitingTrades(final Market market) {
+    private boolean sendWaitingTrades(final PublishedMarket market) {
         final Sent sent = sent(market);
         if (sent.hasPendingTrades) {
             if (isBackPressured(publication)) {
                 return false;
             }
-            final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, Market.MAX_RECENT_TRADES);
-            if (newestFirst.size() == Market.MAX_RECENT_TRADES) {
+            final List<LastTrade> newestFirst = market.tradesAfter(sent.tradesTo, PublishedMarket.MAX_RECENT_TRADES);
+            if (newestFirst.size() == PublishedMarket.MAX_RECENT_TRADES) {
                 // The history is full, so unsent trades may have been evicted. Send a snapshot first: the jump in the
                 // book's sequence tells receivers where the gap is.
                 if (!sendSnapshot(market)) {
@@ -325,7 +325,7 @@ final class Feed implements MarketListener {
         return false;
     }
 
-    private Sent sent(final Market market) {
+    private Sent sent(final PublishedMarket market) {
         return sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
     }
 

@@ -39,7 +39,7 @@ final class FeedEncoder {
     }
 
     /** Encodes a book snapshot and returns its length. */
-    int snapshot(final Market market) {
+    int snapshot(final PublishedMarket market) {
         final PriceLevels bids = market.bids();
         final PriceLevels asks = market.asks();
         final int bidLevels = Math.min(bids.size(), FeedLayout.MAX_SNAPSHOT_LEVELS);
@@ -70,7 +70,7 @@ final class FeedEncoder {
     }
 
     /** Encodes everything after the market's flushed sequence, and returns the message's length. */
-    int update(final Market market) {
+    int update(final PublishedMarket market) {
         update.wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(market.instrumentId())
                 .firstSequence(market.flushedSequence() + 1)
@@ -85,7 +85,7 @@ final class FeedEncoder {
     }
 
     /** Encodes a snapshot of the published orders on both sides, and returns the message's length. */
-    int orderSnapshot(final Market market, final long sequence, final long time) {
+    int orderSnapshot(final PublishedMarket market, final long sequence, final long time) {
         final OrderBookEncoder.OrdersEncoder group = orders(market, BooleanType.TRUE, 0, sequence, time)
                 .ordersCount(market.orders(Side.BUY).windowSize()
                         + market.orders(Side.SELL).windowSize());
@@ -104,7 +104,7 @@ final class FeedEncoder {
     }
 
     /** Encodes the orders that changed since they were last published, and returns the message's length. */
-    int orderUpdate(final Market market, final long previousSequence) {
+    int orderUpdate(final PublishedMarket market, final long previousSequence) {
         final OrderBookEncoder.OrdersEncoder group = orders(
                         market, BooleanType.FALSE, previousSequence, market.sequence(), market.time())
                 .ordersCount(market.orders(Side.BUY).changes().count()
@@ -120,7 +120,7 @@ final class FeedEncoder {
     }
 
     /** Encodes a trade report and returns its length. */
-    int trade(final Market market, final LastTrade report) {
+    int trade(final PublishedMarket market, final LastTrade report) {
         trade.wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(market.instrumentId())
                 .instrumentSequence(report.instrumentSequence())
@@ -134,7 +134,7 @@ final class FeedEncoder {
     }
 
     /** Encodes a ticker and returns its length. */
-    int ticker(final Market market) {
+    int ticker(final PublishedMarket market) {
         final TickerSummary summary = TickerSummary.of(market);
         ticker.wrapAndApplyHeader(buffer, 0, header)
                 .instrumentId(market.instrumentId())
@@ -167,7 +167,7 @@ final class FeedEncoder {
     }
 
     private OrderBookEncoder orders(
-            final Market market,
+            final PublishedMarket market,
             final BooleanType isSnapshot,
             final long previous,
             final long sequence,

@@ -8,16 +8,16 @@ import org.agrona.DirectBuffer;
 /** Builds markets from a state image's instruments and orders. Not thread safe. */
 final class ImageLoader implements SnapshotMessageHandler {
     private final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder();
-    private final Supplier<Markets> emptyMarkets;
-    private Markets markets;
+    private final Supplier<PublishedMarkets> emptyMarkets;
+    private PublishedMarkets markets;
 
-    ImageLoader(final Supplier<Markets> emptyMarkets) {
+    ImageLoader(final Supplier<PublishedMarkets> emptyMarkets) {
         this.emptyMarkets = emptyMarkets;
         this.markets = emptyMarkets.get();
     }
 
     /** The markets from the most recent image; empty if no image was loaded. */
-    Markets markets() {
+    PublishedMarkets markets() {
         return markets;
     }
 

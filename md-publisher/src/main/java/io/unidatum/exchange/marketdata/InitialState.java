@@ -8,4 +8,4 @@ import io.unidatum.exchange.client.journal.JournalPoint;
  * @param markets the markets before any journal event is applied.
  * @param saved the point up to which trades were saved, to be verified against the journal; null if none were saved.
  */
-record InitialState(Markets markets, JournalPoint startAfter, JournalPoint saved, String description) {}
+record InitialState(PublishedMarkets markets, JournalPoint startAfter, JournalPoint saved, String description) {}

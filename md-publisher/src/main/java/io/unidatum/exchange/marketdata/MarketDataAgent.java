@@ -33,7 +33,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
     private volatile long publishedSequence;
     private volatile int receivers;
     private ImageLoader loader;
-    private Markets markets;
+    private PublishedMarkets markets;
     private JournalPoint saved;
     private JournalPoint point = JournalPoint.START;
     private long time;
@@ -53,7 +53,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
         this.mailbox = mailbox;
         this.imager = new RedisImager(context.redisBookDepth);
         this.startPoints = new StartPoints(context);
-        this.markets = new Markets(feed);
+        this.markets = new PublishedMarkets(feed);
         this.checkDueNs = System.nanoTime();
         this.secondDueNs = checkDueNs;
         this.redisDueNs = checkDueNs;
@@ -143,7 +143,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
 
     @Override
     public SnapshotMessageHandler reset() {
-        loader = new ImageLoader(() -> new Markets(feed));
+        loader = new ImageLoader(() -> new PublishedMarkets(feed));
         markets = loader.markets();
         return loader;
     }
@@ -248,7 +248,7 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
 
     private void moveWindows() {
         final long minute = TradeWindow.minuteOf(Math.max(time, context.clock.nanoTime()));
-        for (final Market market : markets.all()) {
+        for (final PublishedMarket market : markets.all()) {
             market.window().advance(minute);
         }
     }

@@ -37,12 +37,12 @@ final class OrderFeed {
     }
 
     /** Replaces a market's next update by a snapshot. Receivers would ignore one at the sequence that they have. */
-    void onRenumbered(final Market market) {
+    void onRenumbered(final PublishedMarket market) {
         sentById.computeIfAbsent(market.instrumentId(), id -> new Sent()).isRenumbered = true;
     }
 
     /** Publishes a market's changes. Returns false if back pressure defers them. */
-    boolean publish(final Market market) {
+    boolean publish(final PublishedMarket market) {
         final Sent sent = sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
         final WindowChanges bids = market.orders(Side.BUY).changes();
         final WindowChanges asks = market.orders(Side.SELL).changes();
@@ -69,7 +69,7 @@ final class OrderFeed {
     }
 
     /** Sends deferred changes and any due heartbeat or snapshot. Nothing is published before the first call. */
-    void doWork(final long nowNs, final List<Market> markets, final long journalSequence, final long journalTime) {
+    void doWork(final long nowNs, final List<PublishedMarket> markets, final long journalSequence, final long journalTime) {
         if (!hasReceivers) {
             snapshotDueNs = nowNs;
             heartbeatDueNs = nowNs;
@@ -86,20 +86,20 @@ final class OrderFeed {
             offer(encoder.heartbeat(journalSequence, journalTime));
         }
         if (hasReceivers && nowNs - snapshotDueNs >= 0 && !markets.isEmpty() && !Feed.isBackPressured(publication)) {
-            long pauseNs = SnapshotSchedule.ROUND_NS / markets.size();
+            long pauseNs = BookSnapshotSchedule.ROUND_NS / markets.size();
             nextSnapshot = (nextSnapshot + 1) % markets.size();
-            final Market market = markets.get(nextSnapshot);
+            final PublishedMarket market = markets.get(nextSnapshot);
             if (publish(market)) {
                 final Sent sent = sentById.get(market.instrumentId());
                 final int length = encoder.orderSnapshot(market, sent.sequence, sent.time);
                 offer(length);
-                pauseNs = Math.max(pauseNs, SnapshotSchedule.pauseNs(length));
+                pauseNs = Math.max(pauseNs, BookSnapshotSchedule.pauseNs(length));
             }
             snapshotDueNs = nowNs + pauseNs;
         }
     }
 
-    private int encodeChanges(final Market market, final Sent sent) {
+    private int encodeChanges(final PublishedMarket market, final Sent sent) {
         return sent.isRenumbered
                 ? encoder.orderSnapshot(market, market.sequence(), market.time())
                 : encoder.orderUpdate(market, sent.sequence);

@@ -40,19 +40,19 @@ final class RedisImager {
     }
 
     /** Whether any market has had an event since the last image, or has yet to be rewritten. */
-    boolean hasChanges(final Markets markets) {
+    boolean hasChanges(final PublishedMarkets markets) {
         return markets.revision() != imagedRevision || hasMoreToRewrite(markets);
     }
 
     /** Copies what has changed since the last image, and the next slice of the markets that have to be rewritten. */
-    RedisImage image(final Markets markets, final boolean beginsRewrite, final JournalPoint point, final long time) {
+    RedisImage image(final PublishedMarkets markets, final boolean beginsRewrite, final JournalPoint point, final long time) {
         if (beginsRewrite) {
             rewritten.clear();
         }
         final List<String> symbols = new ArrayList<>();
         final List<MarketImage> images = new ArrayList<>();
         int room = REWRITE_SLICE;
-        for (final Market market : markets.all()) {
+        for (final PublishedMarket market : markets.all()) {
             symbols.add(market.symbol());
             final boolean complete = room > 0 && rewritten.add(market.instrumentId());
             if (complete || imagedSequence.containsKey(market.instrumentId()) && isChanged(market)) {
@@ -72,16 +72,16 @@ final class RedisImager {
                 beginsRewrite, hasMoreToRewrite(markets), point, time, List.copyOf(symbols), List.copyOf(images));
     }
 
-    private boolean hasMoreToRewrite(final Markets markets) {
+    private boolean hasMoreToRewrite(final PublishedMarkets markets) {
         return rewritten.size() < markets.all().size();
     }
 
-    private boolean isChanged(final Market market) {
+    private boolean isChanged(final PublishedMarket market) {
         return imagedSequence.get(market.instrumentId()) != market.sequence()
                 || imagedMinute.get(market.instrumentId()) != market.window().newestMinute();
     }
 
-    private MarketImage image(final Market market, final boolean complete) {
+    private MarketImage image(final PublishedMarket market, final boolean complete) {
         final long after = complete ? 0 : imagedSequence.get(market.instrumentId());
         final List<LastTrade> trades = market.tradesAfter(after, LISTED_TRADES);
         Collections.reverse(trades);

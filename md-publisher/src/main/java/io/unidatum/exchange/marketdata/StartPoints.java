@@ -43,7 +43,7 @@ final class StartPoints {
      * @param markets as loaded from the state image.
      * @param imagePoint the image's point, or {@link JournalPoint#START} if there is no image.
      */
-    InitialState choose(final Markets markets, final JournalPoint imagePoint) {
+    InitialState choose(final PublishedMarkets markets, final JournalPoint imagePoint) {
         if (imagePoint.equals(JournalPoint.START)) {
             return new InitialState(markets, JournalPoint.START, null, "the journal's start");
         }

@@ -12,7 +12,7 @@ record TickerSummary(
         long lastQuantity,
         WindowSummary window) {
 
-    static TickerSummary of(final Market market) {
+    static TickerSummary of(final PublishedMarket market) {
         final PriceLevels bids = market.bids();
         final PriceLevels asks = market.asks();
         return new TickerSummary(

@@ -23,12 +23,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Compares the publisher's books with the state machine's, over random histories that use all features. */
-class BookHistoryTest implements JournalHandler, MarketListener {
+class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     private static final int COMMANDS = 400;
 
     final List<EventScript.Frame> journal = new ArrayList<>();
     private final Map<Integer, Integer> eventsByTemplate = new HashMap<>();
-    private Markets markets = new Markets(this);
+    private PublishedMarkets markets = new PublishedMarkets(this);
 
     @Test
     void booksAreTheStateMachinesAfterEveryCommand() {
@@ -51,7 +51,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
             final BookHistoryTest follower = new BookHistoryTest();
             final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower::append);
             history.run(new Random(seed).nextInt(COMMANDS));
-            final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
+            final ImageLoader loader = new ImageLoader(() -> new PublishedMarkets(follower));
             history.machine().takeSnapshot((buffer, offset, length) -> {
                 final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
                 loader.onSnapshotMessage(
@@ -106,10 +106,10 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     }
 
     @Override
-    public void onTrade(final Market market, final LastTrade trade) {}
+    public void onTrade(final PublishedMarket market, final LastTrade trade) {}
 
     @Override
-    public boolean onBookChange(final Market market) {
+    public boolean onBookChange(final PublishedMarket market) {
         return true;
     }
 
@@ -144,7 +144,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     void assertSameBooks(final RandomHistory history) {
         final DisplayedBooks displayed = DisplayedBooks.of(history.machine());
         assertThat(markets.all()).hasSize(RandomHistory.INSTRUMENTS);
-        for (final Market market : markets.all()) {
+        for (final PublishedMarket market : markets.all()) {
             final DisplayedBooks.Book book = displayed.book(market.instrumentId());
             assertThat(MarketsPropertyTest.levels(market.bids())).containsExactlyEntriesOf(book.bids());
             assertThat(MarketsPropertyTest.levels(market.asks())).containsExactlyEntriesOf(book.asks());
@@ -157,7 +157,7 @@ class BookHistoryTest implements JournalHandler, MarketListener {
     }
 
     /** Returns a market's orders, and checks that their public ids are unique and ascend within each price level. */
-    private static List<DisplayedBooks.Order> ordersOf(final Market market) {
+    private static List<DisplayedBooks.Order> ordersOf(final PublishedMarket market) {
         final List<DisplayedBooks.Order> orders = new ArrayList<>();
         final Set<Long> ids = new HashSet<>();
         for (final Side side : List.of(Side.BUY, Side.SELL)) {

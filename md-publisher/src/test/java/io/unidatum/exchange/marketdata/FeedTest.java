@@ -51,7 +51,7 @@ class FeedTest implements JournalHandler {
     private Aeron aeron;
     private Publication orders;
     private Feed feed;
-    private Markets markets;
+    private PublishedMarkets markets;
 
     @BeforeEach
     void start() {
@@ -65,7 +65,7 @@ class FeedTest implements JournalHandler {
                 new OrderFeed(orders),
                 new ReceiverCount(aeron.countersReader(), "127.0.0.1:" + port),
                 TimeUnit.MILLISECONDS.toNanos(250));
-        markets = new Markets(feed);
+        markets = new PublishedMarkets(feed);
         deliver(model.genesis());
     }
 
@@ -214,7 +214,7 @@ class FeedTest implements JournalHandler {
     void sendsASnapshotWhereItLeavesTradesOut() {
         final Subscription subscription = useNarrowFeed();
         feed.goLive(0);
-        trade(2 * Market.MAX_RECENT_TRADES);
+        trade(2 * PublishedMarket.MAX_RECENT_TRADES);
 
         assertThat(receiveRunsOfTrades(subscription)).hasSize(2).allSatisfy(run -> assertThat(tradeSequences())
                 .containsSequence(run));
@@ -229,8 +229,8 @@ class FeedTest implements JournalHandler {
         final SavedTrades.SavedMarket saved = new SavedTrades.SavedMarket(
                 List.copyOf(model.trades(1)), List.of(window.minute(window.newestMinute())));
 
-        markets = new Markets(feed);
-        final Market restored = markets.add(1, ModelExchange.SYMBOLS[0]);
+        markets = new PublishedMarkets(feed);
+        final PublishedMarket restored = markets.add(1, ModelExchange.SYMBOLS[0]);
         markets.restoreTrades(new SavedTrades(JournalPoint.START, Map.of(restored.symbol(), saved)));
         deliver(frames);
         trade(1);
@@ -286,7 +286,7 @@ class FeedTest implements JournalHandler {
         final Publication publication = aeron.addExclusivePublication(channel, FeedLayout.STREAM_ID);
         await().until(() -> subscription.isConnected() && publication.availableWindow() > 0);
         feed = new Feed(publication, new OrderFeed(orders), () -> 1, TimeUnit.MILLISECONDS.toNanos(250));
-        markets = new Markets(feed);
+        markets = new PublishedMarkets(feed);
         markets.add(1, ModelExchange.SYMBOLS[0]);
         return subscription;
     }

@@ -29,11 +29,11 @@ class GroupedMarketsTest {
     }
 
     /** Encodes the trades and the updates of levels 2 and 3 that a feed without back pressure would send. */
-    private static final class Publisher implements JournalSink, JournalHandler, MarketListener {
+    private static final class Publisher implements JournalSink, JournalHandler, PublishedMarketListener {
         private final List<ByteBuffer> messages = new ArrayList<>();
         private final FrameReader frame = new FrameReader();
         private final FeedEncoder encoder = new FeedEncoder();
-        private final Markets markets = new Markets(this);
+        private final PublishedMarkets markets = new PublishedMarkets(this);
 
         @Override
         public void onFrame(
@@ -71,12 +71,12 @@ class GroupedMarketsTest {
         }
 
         @Override
-        public void onTrade(final Market market, final LastTrade trade) {
+        public void onTrade(final PublishedMarket market, final LastTrade trade) {
             keep(encoder.trade(market, trade));
         }
 
         @Override
-        public boolean onBookChange(final Market market) {
+        public boolean onBookChange(final PublishedMarket market) {
             keep(encoder.update(market));
             keep(encoder.orderUpdate(market, market.flushedSequence()));
             market.orders(Side.BUY).changes().clear();

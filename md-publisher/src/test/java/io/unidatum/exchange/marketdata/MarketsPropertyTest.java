@@ -20,10 +20,10 @@ class MarketsPropertyTest {
     private static final int COMMANDS = 300;
 
     /** Applies events to the markets and records their output. */
-    private static final class Follower implements JournalHandler, MarketListener {
+    private static final class Follower implements JournalHandler, PublishedMarketListener {
         private final Map<String, List<LastTrade>> trades = new HashMap<>();
         private final Map<String, Long> flushedTo = new HashMap<>();
-        private Markets markets = new Markets(this);
+        private PublishedMarkets markets = new PublishedMarkets(this);
 
         @Override
         public void onEvent(
@@ -48,12 +48,12 @@ class MarketsPropertyTest {
         }
 
         @Override
-        public void onTrade(final Market market, final LastTrade trade) {
+        public void onTrade(final PublishedMarket market, final LastTrade trade) {
             trades.computeIfAbsent(market.symbol(), symbol -> new ArrayList<>()).add(trade);
         }
 
         @Override
-        public boolean onBookChange(final Market market) {
+        public boolean onBookChange(final PublishedMarket market) {
             final Long before = flushedTo.put(market.symbol(), market.sequence());
             assertThat(market.flushedSequence()).isEqualTo(before == null ? market.flushedSequence() : before);
             return true;
@@ -87,7 +87,7 @@ class MarketsPropertyTest {
             final Follower follower = new Follower();
             final List<EventScript.Frame> journal = new ArrayList<>(model.genesis());
             final int imageAt = random.nextInt(COMMANDS);
-            final ImageLoader loader = new ImageLoader(() -> new Markets(follower));
+            final ImageLoader loader = new ImageLoader(() -> new PublishedMarkets(follower));
             for (int i = 0; i < COMMANDS; i++) {
                 journal.addAll(model.randomCommand(random));
                 if (i == imageAt) {
@@ -106,9 +106,9 @@ class MarketsPropertyTest {
         });
     }
 
-    private static void assertSameBooks(final Markets markets, final ModelExchange model) {
+    private static void assertSameBooks(final PublishedMarkets markets, final ModelExchange model) {
         for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
-            final Market market = markets.market(i);
+            final PublishedMarket market = markets.market(i);
             assertThat(market.sequence()).isEqualTo(model.sequence(i));
             assertThat(market.status()).isEqualTo(model.status(i));
             assertThat(levels(market.bids())).containsExactlyEntriesOf(model.levels(i, Side.BUY));

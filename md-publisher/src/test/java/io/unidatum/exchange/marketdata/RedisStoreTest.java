@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RedisStoreTest implements MarketListener {
+class RedisStoreTest implements PublishedMarketListener {
     private static final String SYMBOL = "DEC/USD";
     private static final String PASSWORD = "not-a-secret";
     private static final long TIME = 1_790_000_040_000_000_000L;
@@ -30,8 +30,8 @@ class RedisStoreTest implements MarketListener {
     private final RedisRig redis = new RedisRig(PASSWORD);
     private final MarketDataContext context = context(PASSWORD);
     private final RedisImager imager = new RedisImager(2);
-    private final Markets markets = new Markets(this);
-    private final Market market = markets.add(1, SYMBOL);
+    private final PublishedMarkets markets = new PublishedMarkets(this);
+    private final PublishedMarket market = markets.add(1, SYMBOL);
     private RedisStore store;
 
     @BeforeEach
@@ -112,9 +112,9 @@ class RedisStoreTest implements MarketListener {
         trade(2, 1, 100);
         write(true);
 
-        final Markets restarted = new Markets(this);
+        final PublishedMarkets restarted = new PublishedMarkets(this);
         restarted.restoreTrades(store.load().orElseThrow());
-        final Market created = restarted.add(1, SYMBOL);
+        final PublishedMarket created = restarted.add(1, SYMBOL);
 
         assertThat(created.tradesAfter(0, 10)).hasSize(1).isEqualTo(market.tradesAfter(0, 10));
         assertThat(created.window().summary()).isEqualTo(market.window().summary());
@@ -166,7 +166,7 @@ class RedisStoreTest implements MarketListener {
 
     @Test
     void announcesTheTradesOfAMarketThatThePreviousPublisherNeverWrote() {
-        store.write(imager.image(new Markets(this), true, POINT, TIME), TIME);
+        store.write(imager.image(new PublishedMarkets(this), true, POINT, TIME), TIME);
         store.yield();
         trade(2, 1, 100);
 
@@ -277,10 +277,10 @@ class RedisStoreTest implements MarketListener {
     }
 
     @Override
-    public void onTrade(final Market traded, final LastTrade trade) {}
+    public void onTrade(final PublishedMarket traded, final LastTrade trade) {}
 
     @Override
-    public boolean onBookChange(final Market changed) {
+    public boolean onBookChange(final PublishedMarket changed) {
         return true;
     }
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * tombstones are recorded in the journal, so they identify the users to erase again after PostgreSQL is restored from a
  * backup. Thread safe.
  */
-record AccountCloser(Database database, KeyCommands commands, Firms firms, MailQueue mails) {
+record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(AccountCloser.class);
     private static final String KEYS = """
         SELECT id, max(generation) FROM (SELECT key_id AS id, generation FROM market_key
@@ -37,7 +37,7 @@ record AccountCloser(Database database, KeyCommands commands, Firms firms, MailQ
         firms.awaitLedger();
         final Long account = database.find(FUNDED, row -> row.getLong(1), person.account(), person.account());
         if (account != null) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     409, "NOT_EMPTY", "account " + account + " still has money: withdraw or convert all of it first");
         }
     }

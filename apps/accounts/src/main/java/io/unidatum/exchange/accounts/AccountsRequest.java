@@ -20,7 +20,7 @@ record AccountsRequest(
     String text(final String field) {
         final String text = optional(field);
         if (text == null) {
-            throw Refusal.invalid(field, field + " is missing");
+            throw RequestRefusal.invalid(field, field + " is missing");
         }
         return text;
     }
@@ -29,7 +29,7 @@ record AccountsRequest(
     String label() {
         final String label = text("label").strip();
         if (label.isEmpty() || label.length() > MAX_LABEL_LENGTH) {
-            throw Refusal.invalid("label", "a label must have 1 to " + MAX_LABEL_LENGTH + " characters");
+            throw RequestRefusal.invalid("label", "a label must have 1 to " + MAX_LABEL_LENGTH + " characters");
         }
         return label;
     }
@@ -46,7 +46,7 @@ record AccountsRequest(
         if (!value.isTextual()
                 || value.textValue().length() > MAX_TEXT_LENGTH
                 || value.textValue().indexOf('\0') >= 0) {
-            throw Refusal.invalid(
+            throw RequestRefusal.invalid(
                     field, field + " must be a string of at most " + MAX_TEXT_LENGTH + " characters, none NUL");
         }
         return value.textValue();
@@ -61,7 +61,7 @@ record AccountsRequest(
     boolean flag(final String field) {
         final JsonNode value = body.path(field);
         if (!value.isMissingNode() && !value.isBoolean()) {
-            throw Refusal.invalid(field, field + " must be true or false");
+            throw RequestRefusal.invalid(field, field + " must be true or false");
         }
         return value.asBoolean(false);
     }

@@ -24,7 +24,7 @@ final class AccountsResponse {
         return of(message == null ? Map.of() : Map.of("message", message));
     }
 
-    static AccountsResponse of(final Refusal refusal) {
+    static AccountsResponse of(final RequestRefusal refusal) {
         return new AccountsResponse(
                 refusal.status(), Map.of("error", Map.of("code", refusal.code(), "message", refusal.getMessage())));
     }

@@ -17,7 +17,7 @@ import org.agrona.CloseHelper;
 public final class AccountsService implements AutoCloseable {
     private final ClientDriver driver;
     private final ClusterClient client;
-    private final Database database;
+    private final PeopleDatabase database;
     private final MailQueue mails;
     private final SupportWorker support;
     private final Metrics metrics = new Metrics("accounts");
@@ -28,7 +28,7 @@ public final class AccountsService implements AutoCloseable {
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.threadName = "accounts";
         client = ClusterClient.launch(clientContext);
-        database = new Database(ctx.database);
+        database = new PeopleDatabase(ctx.database);
         final AttemptLimiter attempts = new AttemptLimiter(database);
         final KeyCommands commands = new KeyCommands(client);
         mails = new MailQueue(ctx, database);

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * which the owner can cancel the change. The code that pays withdrawals enforces the allowlist through
  * {@code people.withdrawal_obstacle}. Thread safe.
  */
-record AddressBook(AccountsContext context, Database database, SecurityNotifier notifier) {
+record AddressBook(AccountsContext context, PeopleDatabase database, SecurityNotifier notifier) {
     private static final int MAX_ADDRESSES = 50;
     private static final Logger LOGGER = LoggerFactory.getLogger(AddressBook.class);
 
@@ -52,10 +52,10 @@ record AddressBook(AccountsContext context, Database database, SecurityNotifier 
         if (before.stream()
                 .anyMatch(
                         entry -> entry.asset().equals(asset) && entry.address().equals(address))) {
-            throw new Refusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
+            throw new RequestRefusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
         }
         if (before.size() >= MAX_ADDRESSES) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     409, "TOO_MANY_ADDRESSES", "an address book can have at most " + MAX_ADDRESSES + " addresses");
         }
         final String token = Tokens.random();
@@ -91,7 +91,7 @@ record AddressBook(AccountsContext context, Database database, SecurityNotifier 
                     person.id(),
                     id);
             if (address == null) {
-                throw new Refusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
+                throw new RequestRefusal(404, "UNKNOWN_ADDRESS", "there is no such address in your address book");
             }
             notifier.inform(
                     connection, person, "Withdrawal address removed", address + " is no longer in your address book.");

@@ -42,11 +42,11 @@ record AddressBookHandlers(
         final Person person = people.of(request.token());
         final String asset = request.text("asset").strip().toUpperCase(Locale.ROOT);
         if (!asset.matches("[A-Z0-9]{1,16}")) {
-            throw Refusal.invalid("asset", "asset must be a name such as BTC");
+            throw RequestRefusal.invalid("asset", "asset must be a name such as BTC");
         }
         final String address = request.text("address").strip();
         if (!address.matches("[A-Za-z0-9]{1,64}")) {
-            throw Refusal.invalid("address", "address must be 1 to 64 letters and digits");
+            throw RequestRefusal.invalid("address", "address must be 1 to 64 letters and digits");
         }
         final String label = request.label();
         factors.require(person, request);
@@ -56,7 +56,7 @@ record AddressBookHandlers(
     private AccountsResponse change(final AccountsRequest request) {
         final Person person = people.of(request.token());
         if (!request.body().has("on")) {
-            throw Refusal.invalid("on", "on is missing: true or false");
+            throw RequestRefusal.invalid("on", "on is missing: true or false");
         }
         factors.require(person, request);
         if (request.flag("on")) {

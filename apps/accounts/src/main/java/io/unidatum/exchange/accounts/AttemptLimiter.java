@@ -10,7 +10,7 @@ import java.time.Instant;
  * Limits the number of attempts per time window. The counters are stored in PostgreSQL, so they are shared by all
  * instances and survive restarts. Thread safe.
  */
-record AttemptLimiter(Database database) {
+record AttemptLimiter(PeopleDatabase database) {
     private static final String TAKE = """
         INSERT INTO attempt AS a (subject, attempts, until) VALUES (?, 1, ?)
         ON CONFLICT (subject) DO UPDATE SET
@@ -34,7 +34,7 @@ record AttemptLimiter(Database database) {
         final int attempts = Sql.find(
                 connection, TAKE, row -> row.getInt(1), subject, Instant.now().plus(window));
         if (attempts > maxAttempts) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     429,
                     "TOO_MANY_ATTEMPTS",
                     "too many attempts: wait " + window.toMinutes() + " minutes, then try again");

@@ -11,19 +11,19 @@ import java.util.Map;
  * Screens new customers with the operator's external checks. Each customer is screened once and the decision is stored.
  * Thread safe.
  */
-record CustomerChecks(Database database, OperatorChecks checks) {
+record CustomerChecks(PeopleDatabase database, OperatorChecks checks) {
     /** Throws if the operator has rejected the customer or has not decided yet. */
     void require(final Person person, final String clientAddress) {
         final Response response = storedDecision(person);
         final Response decided = response == null ? screen(person, clientAddress) : response;
         if (decided.decision() == Decision.WAITING) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     403,
                     "WAITING_FOR_OPERATOR",
                     "the exchange is reviewing your application: log in later with the password that you chose");
         }
         if (decided.decision() == Decision.REFUSED) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     403,
                     "CUSTOMER_REFUSED",
                     "the exchange cannot open an account for you"

@@ -10,7 +10,7 @@ import java.time.Instant;
  * Tracks the browsers that each user has logged in from. Known devices have a separate attempt limit, so failed logins
  * from elsewhere cannot lock out a returning user. Thread safe.
  */
-record Devices(Database database) {
+record Devices(PeopleDatabase database) {
     /** The maximum cookie lifetime that browsers allow. */
     static final Duration LIFETIME = Duration.ofDays(400);
 

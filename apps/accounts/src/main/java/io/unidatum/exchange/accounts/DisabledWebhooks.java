@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Notifies users by e-mail when a webhook is disabled. The endpoint is marked in the transaction that queues the
  * message, so each is reported once. Thread safe.
  */
-record DisabledWebhooks(AccountsContext context, Database database, MailQueue mails) {
+record DisabledWebhooks(AccountsContext context, PeopleDatabase database, MailQueue mails) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DisabledWebhooks.class);
     private static final Duration LIFETIME = Duration.ofDays(3);
 
@@ -73,7 +73,7 @@ record DisabledWebhooks(AccountsContext context, Database database, MailQueue ma
                         "Webhook disabled",
                         TEXT.formatted(next.webhook(), next.account()),
                         LIFETIME);
-            } catch (final Refusal ex) {
+            } catch (final RequestRefusal ex) {
                 // An undeliverable address must not block notifications to other owners.
                 LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
             }

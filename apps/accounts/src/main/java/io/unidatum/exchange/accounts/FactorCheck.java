@@ -14,7 +14,7 @@ record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
         if (!passkey.isObject()) {
             factors.require(person, request.optional(codeField), isTrusted(person, request));
         } else if (passkeys.check(passkey).id() != person.id()) {
-            throw new Refusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
+            throw new RequestRefusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
         }
     }
 

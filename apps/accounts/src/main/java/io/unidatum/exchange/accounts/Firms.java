@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  * Determines which accounts belong to a user. Ownership is read from the ledger and never taken from a request or a
  * gateway. Thread safe.
  */
-record Firms(Database database, KeyCommands commands) {
+record Firms(PeopleDatabase database, KeyCommands commands) {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final String SUB_ACCOUNTS = "SELECT account_id FROM public.accounts WHERE master_account = ?";
@@ -20,12 +20,12 @@ record Firms(Database database, KeyCommands commands) {
             return person.account();
         }
         if (!named.matches("\\d{1,18}")) {
-            throw Refusal.invalid("account", "account must be the number of one of your accounts");
+            throw RequestRefusal.invalid("account", "account must be the number of one of your accounts");
         }
         final long account = Long.parseLong(named);
         // A sub-account never changes owner, so only a failed lookup has to wait for the ledger.
         if (!known(person).contains(account) && !subAccounts(person).contains(account)) {
-            throw new Refusal(404, "UNKNOWN_SUB_ACCOUNT", "you have no sub-account " + account);
+            throw new RequestRefusal(404, "UNKNOWN_SUB_ACCOUNT", "you have no sub-account " + account);
         }
         return account;
     }
@@ -49,7 +49,7 @@ record Firms(Database database, KeyCommands commands) {
         final long endNs = System.nanoTime() + TIMEOUT_NS;
         while (database.run(connection -> LedgerProgress.request(connection, sequence)) < sequence) {
             if (System.nanoTime() - endNs > 0 || Thread.currentThread().isInterrupted()) {
-                throw new Refusal(503, "LEDGER_BEHIND", "the ledger is behind: your accounts are not known yet");
+                throw new RequestRefusal(503, "LEDGER_BEHIND", "the ledger is behind: your accounts are not known yet");
             }
             LockSupport.parkNanos(POLL_NS);
         }

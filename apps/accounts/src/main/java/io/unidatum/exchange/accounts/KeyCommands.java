@@ -66,10 +66,10 @@ final class KeyCommands {
         limit.encode(commands, key.id());
         final RejectReason reason = send(commands);
         if (reason == RejectReason.UNKNOWN_ASSET) {
-            throw Refusal.invalid(SpendingLimits.FIELD, "there is no asset " + limit.asset());
+            throw RequestRefusal.invalid(SpendingLimits.FIELD, "there is no asset " + limit.asset());
         }
         if (reason == RejectReason.UNSUPPORTED) {
-            throw Refusal.invalid(SpendingLimits.FIELD, "this exchange has not switched spending limits on yet");
+            throw RequestRefusal.invalid(SpendingLimits.FIELD, "this exchange has not switched spending limits on yet");
         }
         require(reason);
     }
@@ -129,16 +129,16 @@ final class KeyCommands {
         }
     }
 
-    private static Refusal failed(final RuntimeException reason) {
+    private static RequestRefusal failed(final RuntimeException reason) {
         LOGGER.warn("event=command_failed reason={}", reason.toString());
-        return new Refusal(
+        return new RequestRefusal(
                 503,
                 "NO_LEADER",
                 "the exchange cannot do this right now, and nothing was changed: try again in a moment");
     }
 
     /** Whether a request failed because the cluster has no room for another key. */
-    static boolean lacksRoomForKey(final Refusal refusal) {
+    static boolean lacksRoomForKey(final RequestRefusal refusal) {
         return refusal.code().equals(RejectReason.API_KEY_CAPACITY.name());
     }
 
@@ -150,11 +150,11 @@ final class KeyCommands {
                         case API_KEY_CAPACITY -> "API keys and sessions: revoke one, or try again later";
                         default -> "spending limits: try again later";
                     };
-            throw new Refusal(422, reason.name(), "the exchange has no room for more " + what);
+            throw new RequestRefusal(422, reason.name(), "the exchange has no room for more " + what);
         }
         if (reason != RejectReason.NONE) {
             LOGGER.error("event=command_rejected reason={}", reason);
-            throw new Refusal(
+            throw new RequestRefusal(
                     503,
                     "NOT_SET_UP",
                     "accounts are not set up on this exchange (" + reason

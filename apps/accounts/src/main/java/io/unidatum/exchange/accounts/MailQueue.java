@@ -37,14 +37,14 @@ final class MailQueue implements AutoCloseable {
         """;
 
     private final AccountsContext context;
-    private final Database database;
+    private final PeopleDatabase database;
     private final Mailer mailer;
     private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, Daemons.named("accounts-mail"));
     private volatile boolean isRefused;
 
     private record QueuedMessage(long id, String to, String subject, String text, int tries, Instant end) {}
 
-    MailQueue(final AccountsContext context, final Database database) {
+    MailQueue(final AccountsContext context, final PeopleDatabase database) {
         this.context = context;
         this.database = database;
         mailer = new Mailer(context);
@@ -68,7 +68,7 @@ final class MailQueue implements AutoCloseable {
             return text;
         }
         if (context.mailServer().isEmpty()) {
-            throw new Refusal(503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
+            throw new RequestRefusal(503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
         }
         final int inserted = Sql.change(
                 connection,
@@ -79,7 +79,7 @@ final class MailQueue implements AutoCloseable {
                 text,
                 Instant.now().plus(life));
         if (inserted == 0) {
-            throw new Refusal(503, "NO_MAIL", "the e-mail cannot be sent right now: try again in a few minutes");
+            throw new RequestRefusal(503, "NO_MAIL", "the e-mail cannot be sent right now: try again in a few minutes");
         }
         return null;
     }
@@ -88,7 +88,7 @@ final class MailQueue implements AutoCloseable {
     void notifyUser(final Person person, final String subject, final String text) {
         try {
             database.run(connection -> enqueue(connection, person.email(), subject, text, NOTIFICATION_LIFETIME));
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
         }
     }
@@ -110,7 +110,7 @@ final class MailQueue implements AutoCloseable {
                     pauseMs = POLL_MS;
                 } catch (final RuntimeException | Error ex) {
                     // A refusal means that PostgreSQL is unavailable, which has already been logged.
-                    if (!(ex instanceof Refusal)) {
+                    if (!(ex instanceof RequestRefusal)) {
                         LOGGER.error("event=mail_queue_failed", ex);
                     }
                     Thread.sleep(pauseMs);

@@ -59,7 +59,7 @@ record PasskeyHandlers(
         final String label = request.label();
         final JsonNode credential = request.body().path("credential");
         if (!credential.isObject()) {
-            throw Refusal.invalid("credential", "credential must be the one that the device created");
+            throw RequestRefusal.invalid("credential", "credential must be the one that the device created");
         }
         check.require(person, request);
         final String message = passkeys.add(person, label, credential);

@@ -41,7 +41,7 @@ final class Passkeys {
     private final WebAuthnManager manager = WebAuthnManager.createNonStrictWebAuthnManager(converter);
     private final AttestedCredentialDataConverter credentials = new AttestedCredentialDataConverter(converter);
     private final URI page;
-    private final Database database;
+    private final PeopleDatabase database;
     private final SecurityNotifier notifier;
 
     /** A passkey with the details that are shown to its owner. */
@@ -49,7 +49,7 @@ final class Passkeys {
 
     private record StoredPasskey(long id, byte[] credential, long signCount, Person person) {}
 
-    Passkeys(final AccountsContext context, final Database database, final SecurityNotifier notifier) {
+    Passkeys(final AccountsContext context, final PeopleDatabase database, final SecurityNotifier notifier) {
         this.page = URI.create(context.publicUrl());
         this.database = database;
         this.notifier = notifier;
@@ -89,7 +89,7 @@ final class Passkeys {
     /** Verifies and stores a new passkey. Returns the e-mail text in development mode, otherwise null. */
     String add(final Person person, final String label, final JsonNode registration) {
         if (list(person).size() >= MAX_PASSKEYS) {
-            throw new Refusal(409, "TOO_MANY_PASSKEYS", "you have " + MAX_PASSKEYS + " passkeys: remove one first");
+            throw new RequestRefusal(409, "TOO_MANY_PASSKEYS", "you have " + MAX_PASSKEYS + " passkeys: remove one first");
         }
         final RegistrationData data = read(() -> manager.parseRegistrationResponseJSON(registration.toString()));
         try {
@@ -123,7 +123,7 @@ final class Passkeys {
                     label,
                     Tokens.hash(token));
             if (added == 0) {
-                throw new Refusal(409, "PASSKEY_KNOWN", "this passkey has already been added");
+                throw new RequestRefusal(409, "PASSKEY_KNOWN", "this passkey has already been added");
             }
             return notifier.notifyWithUndo(
                     connection,
@@ -143,7 +143,7 @@ final class Passkeys {
                     person.id(),
                     id);
             if (label == null) {
-                throw new Refusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
+                throw new RequestRefusal(404, "UNKNOWN_PASSKEY", "you have no such passkey");
             }
             notifier.inform(
                     connection,
@@ -190,7 +190,7 @@ final class Passkeys {
                 row -> new StoredPasskey(row.getLong(6), row.getBytes(7), row.getLong(8), Person.read(row)),
                 credentialId == null ? new byte[0] : credentialId);
         if (known == null) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     401, "UNKNOWN_PASSKEY", "this exchange does not know this passkey: log in with a password");
         }
         return known;
@@ -205,7 +205,7 @@ final class Passkeys {
         final int used = database.change(
                 "DELETE FROM challenge WHERE token_hash = ? AND expires_at > now()", Tokens.hash(token));
         if (used == 0) {
-            throw new Refusal(401, "WRONG_PASSKEY", "this took too long: try again");
+            throw new RequestRefusal(401, "WRONG_PASSKEY", "this took too long: try again");
         }
         return ServerProperty.builder()
                 .origin(new Origin(page.toString()))
@@ -219,12 +219,12 @@ final class Passkeys {
         try {
             return parser.get();
         } catch (final RuntimeException ex) {
-            throw new Refusal(401, "WRONG_PASSKEY", "the passkey's response is incomplete or malformed: try again");
+            throw new RequestRefusal(401, "WRONG_PASSKEY", "the passkey's response is incomplete or malformed: try again");
         }
     }
 
-    private static Refusal invalid(final WebAuthnException reason) {
-        return new Refusal(
+    private static RequestRefusal invalid(final WebAuthnException reason) {
+        return new RequestRefusal(
                 401,
                 "WRONG_PASSKEY",
                 "the passkey's response is not valid (" + reason.getClass().getSimpleName() + "): try again");

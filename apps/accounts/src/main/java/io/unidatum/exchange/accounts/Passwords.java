@@ -50,19 +50,19 @@ public final class Passwords {
     /**
      * Checks a password against the password policy and returns it.
      *
-     * @throws Refusal if it is too short, too long or easy to guess.
+     * @throws RequestRefusal if it is too short, too long or easy to guess.
      */
     public static String check(final String password, final String email) {
         if (password.codePointCount(0, password.length()) < MIN_LENGTH) {
-            throw Refusal.invalid("password", "a password must have at least " + MIN_LENGTH + " characters");
+            throw RequestRefusal.invalid("password", "a password must have at least " + MIN_LENGTH + " characters");
         }
         if (password.length() > MAX_LENGTH) {
-            throw Refusal.invalid("password", "a password can have at most " + MAX_LENGTH + " characters");
+            throw RequestRefusal.invalid("password", "a password can have at most " + MAX_LENGTH + " characters");
         }
         final String name = email.substring(0, email.indexOf('@')).toLowerCase(Locale.ROOT);
         if (password.toLowerCase(Locale.ROOT).replace(name, "").length() < MIN_LENGTH / 2
                 || password.chars().distinct().count() < MIN_LENGTH / 2) {
-            throw Refusal.invalid("password", "this password is too easy to guess: use several words");
+            throw RequestRefusal.invalid("password", "this password is too easy to guess: use several words");
         }
         return password;
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Opens user accounts, logs users in and authenticates their sessions. Thread safe. */
 record People(
         AccountsContext context,
-        Database database,
+        PeopleDatabase database,
         AttemptLimiter attempts,
         KeyCommands commands,
         UserKeys keys,
@@ -121,7 +121,7 @@ record People(
         shared.forEach((subject, maxAttempts) -> attempts.take(subject, maxAttempts, LIMIT_WINDOW));
         attempts.take(own, MAX_PER_USER_AND_CLIENT, LIMIT_WINDOW);
         if (!passwords.verify(password, person == null ? null : person.passwordHash())) {
-            throw new Refusal(401, "WRONG_PASSWORD", "wrong e-mail address or password");
+            throw new RequestRefusal(401, "WRONG_PASSWORD", "wrong e-mail address or password");
         }
         shared.keySet().forEach(attempts::refund);
         attempts.reset(own);
@@ -142,7 +142,7 @@ record People(
     Person of(final String token) {
         final Person person = token == null ? null : database.run(connection -> find(connection, token));
         if (person == null) {
-            throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
+            throw new RequestRefusal(401, "NOT_LOGGED_IN", "log in first");
         }
         return person;
     }

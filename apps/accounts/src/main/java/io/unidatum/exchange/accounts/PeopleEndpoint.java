@@ -45,16 +45,16 @@ final class PeopleEndpoint implements HttpHandler {
             final Function<AccountsRequest, AccountsResponse> operation =
                     operations.get(request.path("operation").asText());
             if (operation == null) {
-                throw new Refusal(404, "NOT_FOUND", "there is no such resource: see /docs/reference#people");
+                throw new RequestRefusal(404, "NOT_FOUND", "there is no such resource: see /docs/reference#people");
             }
             return operation.apply(read(request));
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             return AccountsResponse.of(ex);
         } catch (final JsonProcessingException ex) {
-            return AccountsResponse.of(new Refusal(400, "MALFORMED_REQUEST", "the request cannot be read"));
+            return AccountsResponse.of(new RequestRefusal(400, "MALFORMED_REQUEST", "the request cannot be read"));
         } catch (final IOException | RuntimeException ex) {
             LOGGER.error("event=people_request_failed", ex);
-            return AccountsResponse.of(new Refusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
+            return AccountsResponse.of(new RequestRefusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
         }
     }
 

@@ -43,7 +43,7 @@ record Person(long id, String email, String passwordHash, long account, boolean 
     static String checkEmail(final String text) {
         final String email = ascii(text.strip());
         if (email.length() > MAX_EMAIL_LENGTH || !EMAIL.matcher(email).matches()) {
-            throw Refusal.invalid(
+            throw RequestRefusal.invalid(
                     "email",
                     "this is not an e-mail address that the exchange can write to: enter one such as name@example.com,"
                             + " without accents before the @");

@@ -90,7 +90,7 @@ record ProfileHandlers(
         final String label = request.label();
         final long account = firms.requireOwned(person, request.number("account"));
         if (account != person.account() && request.flag("withdraw")) {
-            throw Refusal.invalid("withdraw", "a sub-account cannot withdraw: transfer to the master account first");
+            throw RequestRefusal.invalid("withdraw", "a sub-account cannot withdraw: transfer to the master account first");
         }
         final UserKeys.KeyRequest keyRequest = new UserKeys.KeyRequest(
                 account,
@@ -113,10 +113,10 @@ record ProfileHandlers(
         try {
             IpNetworks.parse(networks);
         } catch (final IllegalArgumentException ex) {
-            throw Refusal.invalid("addresses", ex.getMessage());
+            throw RequestRefusal.invalid("addresses", ex.getMessage());
         }
         if (networks.length() > MAX_NETWORKS_LENGTH) {
-            throw Refusal.invalid(
+            throw RequestRefusal.invalid(
                     "addresses",
                     "a key has room for " + MAX_NETWORKS_LENGTH + " characters of addresses: use a network");
         }
@@ -129,7 +129,7 @@ record ProfileHandlers(
             return null;
         }
         if (!days.matches("\\d{1,4}") || Long.parseLong(days) < 1 || Long.parseLong(days) > MAX_DAYS) {
-            throw Refusal.invalid("days", "days must be a whole number from 1 to " + MAX_DAYS);
+            throw RequestRefusal.invalid("days", "days must be a whole number from 1 to " + MAX_DAYS);
         }
         return Instant.now().plus(Duration.ofDays(Long.parseLong(days)));
     }

@@ -16,12 +16,12 @@ final class SecondFactors {
 
     private final SecureRandom random = new SecureRandom();
     private final RecoveryCodes recoveryCodes;
-    private final Database database;
+    private final PeopleDatabase database;
     private final AttemptLimiter attempts;
     private final SecurityNotifier notifier;
 
     SecondFactors(
-            final Database database,
+            final PeopleDatabase database,
             final AttemptLimiter attempts,
             final Passwords passwords,
             final SecurityNotifier notifier) {
@@ -76,7 +76,7 @@ final class SecondFactors {
     /** Replaces all recovery codes. The caller has checked the second factor. */
     List<String> renewRecoveryCodes(final Person person) {
         if (!person.hasSecondFactor()) {
-            throw new Refusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
+            throw new RequestRefusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
         }
         // Each renewal costs ten password hashes.
         attempts.take("recovery codes " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
@@ -102,7 +102,7 @@ final class SecondFactors {
             return;
         }
         if (code == null || code.isBlank()) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     401, "CODE_NEEDED", "enter a code from your authenticator app, a recovery code, or use a passkey");
         }
         final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
@@ -189,7 +189,7 @@ final class SecondFactors {
         return code.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     }
 
-    private static Refusal wrongCode() {
-        return new Refusal(401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
+    private static RequestRefusal wrongCode() {
+        return new RequestRefusal(401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
     }
 }

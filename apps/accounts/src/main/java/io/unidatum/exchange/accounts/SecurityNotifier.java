@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Notifies users of security-sensitive changes, such as a new withdrawal address or credential. If the change is
  * reversible, the e-mail contains a link that undoes it without a login. Thread safe.
  */
-record SecurityNotifier(AccountsContext context, Database database, MailQueue mails) {
+record SecurityNotifier(AccountsContext context, PeopleDatabase database, MailQueue mails) {
     private static final int MAX_MESSAGES = 60;
     private static final Duration LIMIT_WINDOW = Duration.ofHours(1);
     private static final Duration LIFETIME = Duration.ofDays(3);
@@ -73,7 +73,7 @@ record SecurityNotifier(AccountsContext context, Database database, MailQueue ma
             if (mails.enqueue(connection, person.email(), subject, text, LIFETIME) != null) {
                 LOGGER.info("event=mail_shown text=\"{}\"", what.replace('\n', ' '));
             }
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
         }
     }
@@ -92,7 +92,7 @@ record SecurityNotifier(AccountsContext context, Database database, MailQueue ma
         final byte[] hash = Tokens.hash(token);
         final Person person = database.find(FIND_OWNER, Person::read, hash, hash, hash, hash, hash);
         if (person == null) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     410,
                     "LINK_EXPIRED",
                     "there is nothing left to undo by this link: it has been used, the change has been made, or a"

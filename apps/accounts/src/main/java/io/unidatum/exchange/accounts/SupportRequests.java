@@ -163,7 +163,7 @@ public final class SupportRequests {
      * Validates a new e-mail address.
      *
      * @return the address in its ASCII form.
-     * @throws Refusal if it is invalid or already registered.
+     * @throws RequestRefusal if it is invalid or already registered.
      * @throws SQLException on a database error.
      */
     public String checkNew(final String email) throws SQLException {
@@ -177,7 +177,7 @@ public final class SupportRequests {
     /** Throws if the e-mail address is already registered. */
     static void requireFree(final Connection connection, final String email) throws SQLException {
         if (Sql.is(connection, "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)", Person.keyOf(email))) {
-            throw new Refusal(409, "EMAIL_TAKEN", "this e-mail address already has an account");
+            throw new RequestRefusal(409, "EMAIL_TAKEN", "this e-mail address already has an account");
         }
     }
 
@@ -187,7 +187,7 @@ public final class SupportRequests {
      * @param email the new address of an e-mail change, otherwise null.
      * @param approvedBy the approver, or null if approval is still needed.
      * @return the request id.
-     * @throws Refusal if no registered user owns the account.
+     * @throws RequestRefusal if no registered user owns the account.
      * @throws SQLException on a database error.
      */
     public long submit(
@@ -209,7 +209,7 @@ public final class SupportRequests {
                 approvedBy,
                 account));
         if (id == null) {
-            throw new Refusal(404, "UNKNOWN_PERSON", "no registered customer owns account " + account);
+            throw new RequestRefusal(404, "UNKNOWN_PERSON", "no registered customer owns account " + account);
         }
         return id;
     }
@@ -217,7 +217,7 @@ public final class SupportRequests {
     /**
      * Approves another operator's request.
      *
-     * @throws Refusal if it is not awaiting approval, or the approver submitted it.
+     * @throws RequestRefusal if it is not awaiting approval, or the approver submitted it.
      * @throws SQLException on a database error.
      */
     public void approve(final long id, final String by) throws SQLException {
@@ -229,7 +229,7 @@ public final class SupportRequests {
                 id,
                 by));
         if (approved == 0) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     409,
                     "NOT_WAITING",
                     "request " + id + " is not waiting for approval, or it is your own: another "
@@ -240,7 +240,7 @@ public final class SupportRequests {
     /**
      * Rejects a request that has not yet taken effect.
      *
-     * @throws Refusal if it is not open.
+     * @throws RequestRefusal if it is not open.
      * @throws SQLException on a database error.
      */
     public void reject(final long id, final String by) throws SQLException {
@@ -251,11 +251,11 @@ public final class SupportRequests {
                 "rejected by " + by,
                 id));
         if (rejected == 0) {
-            throw new Refusal(409, "NOT_WAITING", "request " + id + " is not open");
+            throw new RequestRefusal(409, "NOT_WAITING", "request " + id + " is not open");
         }
     }
 
-    private <T> T run(final Database.Work<T> work) throws SQLException {
+    private <T> T run(final PeopleDatabase.Work<T> work) throws SQLException {
         try (Connection connection = database.getConnection()) {
             return work.run(connection);
         }

@@ -44,7 +44,7 @@ final class SupportWorker implements AutoCloseable {
         """;
 
     private final AccountsContext context;
-    private final Database database;
+    private final PeopleDatabase database;
     private final AttemptLimiter attempts;
     private final SecurityNotifier notifier;
     private final UserKeys keys;
@@ -61,7 +61,7 @@ final class SupportWorker implements AutoCloseable {
 
     SupportWorker(
             final AccountsContext context,
-            final Database database,
+            final PeopleDatabase database,
             final AttemptLimiter attempts,
             final SecurityNotifier notifier,
             final UserKeys keys,
@@ -93,7 +93,7 @@ final class SupportWorker implements AutoCloseable {
     private static void quietly(final Runnable work) {
         try {
             work.run();
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             // PostgreSQL or the cluster is unavailable; retry on the next run.
         } catch (final RuntimeException ex) {
             LOGGER.error("event=support_failed", ex);
@@ -150,7 +150,7 @@ final class SupportWorker implements AutoCloseable {
         final Person person = Person.find(connection, next.person());
         try {
             show(announce(connection, person, next));
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             // Continue if the owner cannot be e-mailed at all: the request may be to replace an invalid address.
             if (ex.status() != 400 && !context.mailServer().isEmpty()) {
                 throw ex;
@@ -206,7 +206,7 @@ final class SupportWorker implements AutoCloseable {
                 }
                 case CLOSE -> closer.close(person);
             }
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             if (ex.status() >= 500) {
                 throw ex;
             }

@@ -38,7 +38,7 @@ final class UserKeys {
     private static final Logger LOGGER = LoggerFactory.getLogger(UserKeys.class);
 
     private final SecureRandom random = new SecureRandom();
-    private final Database database;
+    private final PeopleDatabase database;
     private final KeyCommands commands;
     private final SecurityNotifier notifier;
 
@@ -62,7 +62,7 @@ final class UserKeys {
             String networks,
             Instant expiresAt) {}
 
-    UserKeys(final Database database, final KeyCommands commands, final SecurityNotifier notifier) {
+    UserKeys(final PeopleDatabase database, final KeyCommands commands, final SecurityNotifier notifier) {
         this.database = database;
         this.commands = commands;
         this.notifier = notifier;
@@ -79,7 +79,7 @@ final class UserKeys {
         list(person).stream().filter(Listed::isSession).skip(MAX_KEYS - 1).forEach(session -> revoke(session.terms()));
         try {
             return create(person, request, null);
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             if (!KeyCommands.lacksRoomForKey(ex)) {
                 throw ex;
             }
@@ -110,7 +110,7 @@ final class UserKeys {
         try {
             // Look up the old session again: a concurrent revocation of all keys may have missed the new one.
             revoke(session(token).terms());
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             revoke(moved);
             throw ex;
         }
@@ -121,7 +121,7 @@ final class UserKeys {
         final Listed session =
                 database.find(READ + " WHERE token_hash = ? AND NOT " + ENDED, UserKeys::read, Tokens.hash(token));
         if (session == null) {
-            throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
+            throw new RequestRefusal(401, "NOT_LOGGED_IN", "log in first");
         }
         return session;
     }
@@ -143,7 +143,7 @@ final class UserKeys {
                             + "." + may,
                     token));
             return new CreatedKey(key, message);
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             revoke(key);
             throw ex;
         }
@@ -161,7 +161,7 @@ final class UserKeys {
                     person.id(),
                     request.account());
             if (request.token() == null && live >= MAX_KEYS) {
-                throw new Refusal(
+                throw new RequestRefusal(
                         409, "TOO_MANY_KEYS", "this account has " + MAX_KEYS + " API keys: revoke some first");
             }
             final long[] free = Sql.find(
@@ -184,7 +184,7 @@ final class UserKeys {
         });
         try {
             commands.set(key, true);
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             if (KeyCommands.lacksRoomForKey(ex)) {
                 // The cluster never stored this key. Delete its row, so that later requests reuse the id of a key that
                 // the cluster does store, which needs no additional capacity.
@@ -251,7 +251,7 @@ final class UserKeys {
                     "UPDATE market_key SET ended_at = now(), token_hash = NULL WHERE key_id = ? AND generation = ?",
                     key.id(),
                     key.generation());
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             // The key stays listed until it expires, but the cluster has already revoked it.
             LOGGER.warn("event=end_of_key_not_noted key={}", key.id());
         }
@@ -262,7 +262,7 @@ final class UserKeys {
         final Listed ended = list(person).stream()
                 .filter(key -> key.terms().id() == id)
                 .findFirst()
-                .orElseThrow(() -> new Refusal(404, "UNKNOWN_KEY", "you have no such session or key"));
+                .orElseThrow(() -> new RequestRefusal(404, "UNKNOWN_KEY", "you have no such session or key"));
         revoke(ended.terms());
         if (!ended.isSession()) {
             final String what = "An API key was revoked: " + SecurityNotifier.quote(ended.label()) + ".";
@@ -277,7 +277,7 @@ final class UserKeys {
      * Clears the user's session tokens. Call this before revoking all keys, so that no session can escape by switching
      * accounts.
      */
-    static void clearSessionTokens(final Database database, final Person person) {
+    static void clearSessionTokens(final PeopleDatabase database, final Person person) {
         database.change("UPDATE market_key SET token_hash = NULL WHERE person_id = ?", person.id());
     }
 

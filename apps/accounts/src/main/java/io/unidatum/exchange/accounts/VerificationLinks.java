@@ -8,7 +8,7 @@ import java.time.Instant;
  * Issues the e-mail verification links for sign-up, password reset and change of address. A password can only be set
  * through such a link, which proves control of the mailbox. Thread safe.
  */
-record VerificationLinks(AccountsContext context, Database database, AttemptLimiter attempts, MailQueue mails) {
+record VerificationLinks(AccountsContext context, PeopleDatabase database, AttemptLimiter attempts, MailQueue mails) {
     private static final Duration LIFETIME = Duration.ofHours(2);
     private static final Duration EMAIL_CHANGE_LIFETIME = Duration.ofDays(7);
     private static final int MAX_PER_RECIPIENT = 5;
@@ -92,7 +92,7 @@ record VerificationLinks(AccountsContext context, Database database, AttemptLimi
         final Link link =
                 database.find(FIND_VALID, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
-            throw new Refusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
+            throw new RequestRefusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
         }
         return link;
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
  * Checks the second factor before a gateway sends a session's withdrawal. A code works only once, so the confirmation
  * is stored under the request's id: a retry needs no new code, and one code never pays twice. Thread safe.
  */
-record WithdrawalConfirmations(Database database, People people, FactorCheck factors, Firms firms) {
+record WithdrawalConfirmations(PeopleDatabase database, People people, FactorCheck factors, Firms firms) {
     /** Claims a request id. The claim expires soon after the gateway's timeout, in case this process dies mid-check. */
     private static final String CLAIM = """
             INSERT INTO withdrawal_confirmation (person_id, request_id, terms, after_id, expires_at)
@@ -33,7 +33,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         final Person person = people.of(request.token());
         // The cookie's key identifies the account and its token identifies the user, so the two must match.
         if (request.key() == null || request.key().account() != person.account()) {
-            throw new Refusal(401, "NOT_LOGGED_IN", "log in first");
+            throw new RequestRefusal(401, "NOT_LOGGED_IN", "log in first");
         }
         final UUID id = UUID.fromString(request.body().path("request_id").asText());
         final String terms = request.body().path("terms").asText();
@@ -42,7 +42,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         }
         try {
             factors.require(person, request);
-        } catch (final Refusal ex) {
+        } catch (final RequestRefusal ex) {
             database.change("DELETE FROM withdrawal_confirmation" + WHERE + " AND NOT confirmed", person.id(), id);
             throw ex;
         }
@@ -78,7 +78,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
             throw busy();
         }
         if (!first.terms().equals(terms)) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     409, "REQUEST_ID_REUSED", "this Idempotency-Key was used for another request: use a new key");
         }
         firms.awaitLedger();
@@ -91,7 +91,7 @@ record WithdrawalConfirmations(Database database, People people, FactorCheck fac
         return AccountsResponse.of(executed == null ? Map.of() : executed);
     }
 
-    private static Refusal busy() {
-        return new Refusal(503, "OVERLOADED", "this request is still being checked: send it again with the same key");
+    private static RequestRefusal busy() {
+        return new RequestRefusal(503, "OVERLOADED", "this request is still being checked: send it again with the same key");
     }
 }

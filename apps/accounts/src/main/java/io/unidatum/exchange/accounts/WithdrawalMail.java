@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Notifies users of their withdrawals by e-mail. It follows the ledger and saves its position in the transaction that
  * queues the mail, so each withdrawal is reported once, regardless of the key used or of process failures. Thread safe.
  */
-record WithdrawalMail(Database database, SecurityNotifier notifier) {
+record WithdrawalMail(PeopleDatabase database, SecurityNotifier notifier) {
     private static final int BATCH = 200;
 
     /**

@@ -11,7 +11,7 @@ class PasskeysTest {
         final Passkeys passkeys = new Passkeys(new AccountsContext(), null, null);
 
         assertThatThrownBy(() -> passkeys.check(JsonNodeFactory.instance.objectNode()))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(RequestRefusal.class)
                 .hasMessage("the passkey's response is incomplete or malformed: try again");
     }
 }

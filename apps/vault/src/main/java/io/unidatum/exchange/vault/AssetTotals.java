@@ -52,10 +52,10 @@ final class AssetTotals {
     }
 
     /** Returns each asset's total in base units as of the given sequence, which must already have been read. */
-    synchronized Map<String, Long> at(final long sequence) throws Refusal {
+    synchronized Map<String, Long> at(final long sequence) throws SigningRefusal {
         forget();
         if (sequence < oldestSequence) {
-            throw new Refusal("sequence " + sequence + " is too old: the ledger lags behind the journal");
+            throw new SigningRefusal("sequence " + sequence + " is too old: the ledger lags behind the journal");
         }
         final Map<String, Long> then = new HashMap<>(totals);
         for (final Change change : changes) {

@@ -60,14 +60,14 @@ final class BitcoinSigner implements Signer {
     }
 
     @Override
-    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws Refusal {
+    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws SigningRefusal {
         return raise(null, outputs, request);
     }
 
     @Override
-    public Payment move(final PaymentRequest request) throws Refusal {
+    public Payment move(final PaymentRequest request) throws SigningRefusal {
         if (!own.all().contains(String.valueOf(request.recipient)) || !isAmount(request.units)) {
-            throw new Refusal("coins are moved only to the wallet or the cold address");
+            throw new SigningRefusal("coins are moved only to the wallet or the cold address");
         }
         return pay(
                 List.of(new Output(request.recipient, settings.coin().asset(), request.units, null, false)), request);
@@ -75,7 +75,7 @@ final class BitcoinSigner implements Signer {
 
     @Override
     public Payment raise(final Payment before, final List<Output> outputs, final PaymentRequest request)
-            throws Refusal {
+            throws SigningRefusal {
         final List<Spent> coins = coins(before, request);
         final List<BitcoinTransfer.Output> paid = outputs.stream()
                 .filter(output -> !output.leftOut())
@@ -101,7 +101,7 @@ final class BitcoinSigner implements Signer {
         }
         paid.addAll(Collections.nCopies(parts, new BitcoinTransfer.Output(wallet, each)));
         if (rest < minFee || paid.isEmpty()) {
-            throw new Refusal("the coins do not cover the payment and its fee");
+            throw new SigningRefusal("the coins do not cover the payment and its fee");
         }
         final long fee = rest - parts * each;
         fees.allow(BigInteger.valueOf(fee), before, outputs);
@@ -127,17 +127,17 @@ final class BitcoinSigner implements Signer {
     }
 
     /** Validates the request, and returns the previous inputs followed by the new ones. */
-    private List<Spent> coins(final Payment before, final PaymentRequest request) throws Refusal {
+    private List<Spent> coins(final Payment before, final PaymentRequest request) throws SigningRefusal {
         final List<Spent> coins = new ArrayList<>(before == null ? List.of() : before.coins());
         for (final Spent coin : request.coins) {
             if (!COIN.matcher(String.valueOf(coin.id())).matches()
                     || !isAmount(BigInteger.valueOf(coin.units()))
                     || coin.account() < 0
                     || coins.size() == MAX_COINS) {
-                throw new Refusal("invalid or too many transaction inputs");
+                throw new SigningRefusal("invalid or too many transaction inputs");
             }
             if (coins.stream().anyMatch(other -> other.id().equals(coin.id()))) {
-                throw new Refusal("coin " + coin.id() + " is spent already");
+                throw new SigningRefusal("coin " + coin.id() + " is spent already");
             }
             coins.add(coin);
         }
@@ -146,7 +146,7 @@ final class BitcoinSigner implements Signer {
                 || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
                 || request.change < 1
                 || request.change > MAX_CHANGE) {
-            throw new Refusal("invalid fee rate or number of change outputs");
+            throw new SigningRefusal("invalid fee rate or number of change outputs");
         }
         return coins;
     }
@@ -160,7 +160,7 @@ final class BitcoinSigner implements Signer {
      * the others, so the signatures from two requests with false amounts could be combined into a transaction that
      * spends everything on fees.
      */
-    private void checkClaims(final PaymentRequest request) throws Refusal {
+    private void checkClaims(final PaymentRequest request) throws SigningRefusal {
         final List<CoinClaim> claims = new ArrayList<>();
         for (final Spent coin : request.coins) {
             for (final Payment other : file.spending(coin.id())) {
@@ -172,7 +172,7 @@ final class BitcoinSigner implements Signer {
             }
         }
         if (!claims.isEmpty()) {
-            throw new Refusal(CoinClaim.refusal(claims));
+            throw new SigningRefusal(CoinClaim.refusal(claims));
         }
     }
 

@@ -44,17 +44,17 @@ final class EvmSigner implements Signer {
     }
 
     @Override
-    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws Refusal {
+    public Payment pay(final List<Output> outputs, final PaymentRequest request) throws SigningRefusal {
         return sign(null, request.wallet, nonce(request), outputs.get(0), request.price);
     }
 
     @Override
-    public Payment move(final PaymentRequest request) throws Refusal {
+    public Payment move(final PaymentRequest request) throws SigningRefusal {
         final NetworkAsset asset = asset(request.asset);
         if (request.account > 0
                 ? asset.contract() != null || request.units.compareTo(settings.feeLimitUnits()) > 0
                 : !own.all().contains(String.valueOf(request.recipient))) {
-            throw new Refusal("only the wallets and the cold address get more than fee_limit for their fees");
+            throw new SigningRefusal("only the wallets and the cold address get more than fee_limit for their fees");
         }
         final String recipient = request.account > 0 ? own.deposit(request.account) : request.recipient;
         final Output output = new Output(recipient, asset.asset(), request.units, null, false);
@@ -63,22 +63,22 @@ final class EvmSigner implements Signer {
 
     @Override
     public Payment raise(final Payment before, final List<Output> outputs, final PaymentRequest request)
-            throws Refusal {
+            throws SigningRefusal {
         return sign(before, before.wallet(), before.nonce(), outputs.get(0), request.price);
     }
 
     /** Signs a zero-value transfer to fill a skipped nonce. */
-    Payment fill(final PaymentRequest request) throws Refusal {
+    Payment fill(final PaymentRequest request) throws SigningRefusal {
         if (request.nonce >= file.nextNonce(settings.name(), request.wallet)) {
-            throw new Refusal("no payment is blocked by nonce " + request.nonce);
+            throw new SigningRefusal("no payment is blocked by nonce " + request.nonce);
         }
         return sign(null, request.wallet, request.nonce, nothing(request.wallet), request.price);
     }
 
     /** Signs a sweep of a deposit address and returns the raw transaction. */
-    String sweep(final PaymentRequest request) throws Refusal {
+    String sweep(final PaymentRequest request) throws SigningRefusal {
         if (request.account <= 0) {
-            throw new Refusal("there is no account " + request.account);
+            throw new SigningRefusal("there is no account " + request.account);
         }
         final Output output = new Output(wallet(request.wallet), request.asset, request.units, null, false);
         final EthereumTransfer transfer = transfer(request.nonce, output, request.price);
@@ -88,10 +88,10 @@ final class EvmSigner implements Signer {
     }
 
     /** Returns the higher of the file's next nonce and the chain's: the file may be new, or the key used elsewhere. */
-    private long nonce(final PaymentRequest request) throws Refusal {
+    private long nonce(final PaymentRequest request) throws SigningRefusal {
         final long next = file.nextNonce(settings.name(), request.wallet);
         if (next > 0 && request.nonce > next + MAX_SKIPPED) {
-            throw new Refusal("the node says that wallet " + wallet(request.wallet) + " is at nonce " + request.nonce
+            throw new SigningRefusal("the node says that wallet " + wallet(request.wallet) + " is at nonce " + request.nonce
                     + ", but the vault at " + next);
         }
         return Math.max(request.nonce, next);
@@ -99,7 +99,7 @@ final class EvmSigner implements Signer {
 
     private Payment sign(
             final Payment before, final int wallet, final long nonce, final Output output, final Price price)
-            throws Refusal {
+            throws SigningRefusal {
         final Output nothing = nothing(wallet);
         final EthereumTransfer transfer = transfer(nonce, output.leftOut() ? nothing : output, price);
         fees.allow(price.total(), before, List.of(output));
@@ -119,33 +119,33 @@ final class EvmSigner implements Signer {
                 clock.time());
     }
 
-    private EthereumTransfer transfer(final long nonce, final Output output, final Price price) throws Refusal {
+    private EthereumTransfer transfer(final long nonce, final Output output, final Price price) throws SigningRefusal {
         if (nonce < 0
                 || output.units().signum() < 0
                 || output.units().bitLength() > MAX_UNITS_BITS
                 || price.gas() <= 0
                 || price.priorityFee().signum() < 0
                 || price.maxFee().compareTo(price.priorityFee()) < 0) {
-            throw new Refusal("invalid nonce, amount or price");
+            throw new SigningRefusal("invalid nonce, amount or price");
         }
         return new EthereumTransfer(
                 settings.chainId(), nonce, price, output.address(), asset(output.asset()), output.units());
     }
 
-    private Output nothing(final int wallet) throws Refusal {
+    private Output nothing(final int wallet) throws SigningRefusal {
         return new Output(wallet(wallet), settings.coin().asset(), BigInteger.ZERO, null, false);
     }
 
-    private NetworkAsset asset(final String name) throws Refusal {
+    private NetworkAsset asset(final String name) throws SigningRefusal {
         return settings.assetsAndCoin().stream()
                 .filter(asset -> asset.asset().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new Refusal(settings.name() + " has no " + name));
+                .orElseThrow(() -> new SigningRefusal(settings.name() + " has no " + name));
     }
 
-    private String wallet(final int wallet) throws Refusal {
+    private String wallet(final int wallet) throws SigningRefusal {
         if (wallet < 0 || wallet >= own.wallets().size()) {
-            throw new Refusal("there is no wallet " + wallet);
+            throw new SigningRefusal("there is no wallet " + wallet);
         }
         return own.wallets().get(wallet);
     }

@@ -34,9 +34,9 @@ final class FeeLimits {
      * @param before the version that it replaces; null if there is none.
      * @param outputs the transaction's outputs.
      */
-    void allow(final BigInteger fee, final Payment before, final List<Output> outputs) throws Refusal {
+    void allow(final BigInteger fee, final Payment before, final List<Output> outputs) throws SigningRefusal {
         if (fee.compareTo(settings.feeLimitUnits()) > 0) {
-            throw new Refusal("it would cost more than fee_limit");
+            throw new SigningRefusal("it would cost more than fee_limit");
         }
         if (outputs.stream().anyMatch(output -> output.withdrawal() != null)) {
             return;
@@ -48,7 +48,7 @@ final class FeeLimits {
         final BigInteger more =
                 fee.subtract(before == null ? BigInteger.ZERO : before.fee()).max(BigInteger.ZERO);
         if (sum.add(more).compareTo(settings.coin().units(settings.hourlyFeeLimit())) > 0) {
-            throw new Refusal("transactions between own addresses would cost more than hourly_fee_limit");
+            throw new SigningRefusal("transactions between own addresses would cost more than hourly_fee_limit");
         }
         sum = sum.add(more);
         withinAnHour.add(new Fee(nowMs, more));

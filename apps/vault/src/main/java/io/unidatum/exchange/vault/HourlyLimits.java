@@ -62,7 +62,7 @@ final class HourlyLimits {
     }
 
     /** Refuses the outputs of a new payment if they exceed what is left of an asset's limit. */
-    void allow(final NetworkSettings network, final NetworkAsset asset, final List<Output> outputs) throws Refusal {
+    void allow(final NetworkSettings network, final NetworkAsset asset, final List<Output> outputs) throws SigningRefusal {
         final BigDecimal limit = asset.hourlyLimit();
         if (limit == null) {
             return;
@@ -84,7 +84,7 @@ final class HourlyLimits {
             if (!network.isBitcoin()) {
                 startLookup(network, asset, recent);
             }
-            throw new Refusal("more than hourly_limit, " + limit.toPlainString() + " " + asset.asset()
+            throw new SigningRefusal("more than hourly_limit, " + limit.toPlainString() + " " + asset.asset()
                     + ", would leave within an hour");
         }
     }

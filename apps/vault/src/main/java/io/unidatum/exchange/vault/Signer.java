@@ -9,13 +9,13 @@ import java.util.List;
 /** Signs payments for one type of network. The caller must persist the result. Not thread safe. */
 interface Signer {
     /** Signs a payment of withdrawals that have already been validated. */
-    Payment pay(List<Output> outputs, PaymentRequest request) throws Refusal;
+    Payment pay(List<Output> outputs, PaymentRequest request) throws SigningRefusal;
 
     /** Signs a transfer between the exchange's own addresses. */
-    Payment move(PaymentRequest request) throws Refusal;
+    Payment move(PaymentRequest request) throws SigningRefusal;
 
     /** Signs a replacement that conflicts with all previous versions, so that at most one can be mined. */
-    Payment raise(Payment before, List<Output> outputs, PaymentRequest request) throws Refusal;
+    Payment raise(Payment before, List<Output> outputs, PaymentRequest request) throws SigningRefusal;
 
     /** Appends an id to those of a payment's previous versions; {@code before} is null for the first version. */
     static List<String> ids(final Payment before, final String id) {

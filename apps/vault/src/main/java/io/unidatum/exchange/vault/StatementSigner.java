@@ -38,19 +38,19 @@ final class StatementSigner {
     }
 
     /** The journal must have been read up to the statement's sequence. */
-    SigningRequest.Signatures sign(final SigningRequest request) throws Refusal {
+    SigningRequest.Signatures sign(final SigningRequest request) throws SigningRefusal {
         final Statement statement = request.statement();
         final long nowS = TimeUnit.MILLISECONDS.toSeconds(clock.time());
         final long toleranceS = TimeUnit.MILLISECONDS.toSeconds(AssetTotals.KEEP_MS);
         if (statement.timeS() < nowS - toleranceS || statement.timeS() > nowS + toleranceS) {
-            throw new Refusal("the statement's time differs from the vault's: check the clocks");
+            throw new SigningRefusal("the statement's time differs from the vault's: check the clocks");
         }
         final Map<String, Long> stated = new HashMap<>();
         statement.liabilities().forEach(liability -> stated.put(liability.asset(), liability.total()));
         for (final Map.Entry<String, Long> owed :
                 totals.at(statement.sequence()).entrySet()) {
             if (stated.getOrDefault(owed.getKey(), 0L) < owed.getValue()) {
-                throw new Refusal("the statement has less " + owed.getKey() + " than the journal at sequence "
+                throw new SigningRefusal("the statement has less " + owed.getKey() + " than the journal at sequence "
                         + statement.sequence() + ": run 'exchange reconcile'");
             }
         }

@@ -34,7 +34,7 @@ final class Vault {
     private static final int PAGE = 100;
 
     private final Map<String, Signer> signers = new HashMap<>();
-    private final WithdrawalRules rules;
+    private final PayoutRules rules;
     private final HourlyLimits limits;
     private final SignedFile file;
     private final EpochClock clock;
@@ -54,7 +54,7 @@ final class Vault {
             final EpochClock clock) {
         this.file = file;
         this.clock = clock;
-        rules = new WithdrawalRules(networks, journal, file);
+        rules = new PayoutRules(networks, journal, file);
         limits = new HourlyLimits(file, rules::isOpen, chain, clock);
         for (final NetworkSettings network : networks) {
             if (network.payoutKey() == null) {
@@ -81,12 +81,12 @@ final class Vault {
      * Signs a payment for those requested withdrawals that may be paid now. If one of them was already signed or
      * released, returns its existing record instead.
      *
-     * @throws Refusal if none of them may be paid.
+     * @throws SigningRefusal if none of them may be paid.
      */
-    synchronized Payment pay(final PaymentRequest request) throws Refusal, IOException {
+    synchronized Payment pay(final PaymentRequest request) throws SigningRefusal, IOException {
         final Signer signer = signer(request);
         final List<Output> outputs = new ArrayList<>();
-        Refusal refusal = new Refusal("there is nothing to pay");
+        SigningRefusal refusal = new SigningRefusal("there is nothing to pay");
         for (final long id : new LinkedHashSet<>(request.withdrawals)) {
             try {
                 final Optional<Payment> before = rules.signedFor(id);
@@ -95,10 +95,10 @@ final class Vault {
                 } else if (!before.get().exists() || before.get().network().equals(request.network)) {
                     return before.get();
                 } else {
-                    throw new Refusal(
+                    throw new SigningRefusal(
                             "withdrawal " + id + " is paid on " + before.get().network());
                 }
-            } catch (final Refusal ex) {
+            } catch (final SigningRefusal ex) {
                 refusal = ex;
             }
         }
@@ -112,9 +112,9 @@ final class Vault {
      * Records that a withdrawal will never be paid, so that it can be refunded.
      *
      * @return the existing payment, if any, in which case the withdrawal must not be refunded.
-     * @throws Refusal if the vault cannot determine whether it was paid.
+     * @throws SigningRefusal if the vault cannot determine whether it was paid.
      */
-    synchronized Optional<Payment> release(final long id) throws Refusal, IOException {
+    synchronized Optional<Payment> release(final long id) throws SigningRefusal, IOException {
         final Optional<Payment.Withdrawal> withdrawal = rules.payable(id);
         if (withdrawal.isEmpty()) {
             return Optional.empty();
@@ -127,12 +127,12 @@ final class Vault {
     }
 
     /** Signs a transfer between the exchange's own addresses. */
-    synchronized Payment move(final PaymentRequest request) throws Refusal, IOException {
+    synchronized Payment move(final PaymentRequest request) throws SigningRefusal, IOException {
         return file.add(signer(request).move(request));
     }
 
     /** Signs a replacement with a higher fee, omitting only the withdrawals that are no longer open. */
-    synchronized Payment raise(final PaymentRequest request) throws Refusal, IOException {
+    synchronized Payment raise(final PaymentRequest request) throws SigningRefusal, IOException {
         return replace(request, output -> false);
     }
 
@@ -140,7 +140,7 @@ final class Vault {
      * Signs a replacement that also omits the requested withdrawals, and any transfer to an own address. The
      * withdrawals stay bound to this payment, since an earlier version can still be mined.
      */
-    synchronized Payment cancel(final PaymentRequest request) throws Refusal, IOException {
+    synchronized Payment cancel(final PaymentRequest request) throws SigningRefusal, IOException {
         return replace(
                 request,
                 output -> output.withdrawal() == null
@@ -148,13 +148,13 @@ final class Vault {
     }
 
     /** Returns the payment that uses a wallet's nonce, or signs a zero-value one to unblock later nonces. */
-    synchronized Payment fill(final PaymentRequest request) throws Refusal, IOException {
+    synchronized Payment fill(final PaymentRequest request) throws SigningRefusal, IOException {
         final Optional<Payment> known = file.find(request.network, request.wallet, request.nonce);
         return known.isPresent() ? known.get() : file.add(accounts(request).fill(request));
     }
 
     /** Signs a sweep from a deposit address to a hot wallet. It is not recorded, since it pays no third party. */
-    synchronized String sweep(final PaymentRequest request) throws Refusal {
+    synchronized String sweep(final PaymentRequest request) throws SigningRefusal {
         return accounts(request).sweep(request);
     }
 
@@ -177,10 +177,10 @@ final class Vault {
     }
 
     private Payment replace(final PaymentRequest request, final Predicate<Output> isCancelled)
-            throws Refusal, IOException {
+            throws SigningRefusal, IOException {
         final Payment before = file.find(request.number)
                 .filter(payment -> payment.network().equals(request.network))
-                .orElseThrow(() -> new Refusal("there is no payment " + request.number));
+                .orElseThrow(() -> new SigningRefusal("there is no payment " + request.number));
         final Map<String, Boolean> cancelledByAddress = new HashMap<>();
         final List<Output> outputs = new ArrayList<>();
         for (final Output output : before.outputs()) {
@@ -188,25 +188,25 @@ final class Vault {
             final boolean leftOut = hasEnded || isCancelled.test(output);
             // A block shows that an address was paid, but not for which of its withdrawals.
             if (!hasEnded && cancelledByAddress.computeIfAbsent(output.address(), address -> leftOut) != leftOut) {
-                throw new Refusal("the withdrawals to " + output.address() + " can only be left out together");
+                throw new SigningRefusal("the withdrawals to " + output.address() + " can only be left out together");
             }
             outputs.add(new Output(output.address(), output.asset(), output.units(), output.withdrawal(), leftOut));
         }
         return file.add(signer(request).raise(before, outputs, request));
     }
 
-    private Signer signer(final PaymentRequest request) throws Refusal {
+    private Signer signer(final PaymentRequest request) throws SigningRefusal {
         final Signer signer = signers.get(request.network);
         if (signer == null) {
-            throw new Refusal("the vault's NETWORKS_FILE has no network " + request.network + " with a payout_key");
+            throw new SigningRefusal("the vault's NETWORKS_FILE has no network " + request.network + " with a payout_key");
         }
         return signer;
     }
 
-    private EvmSigner accounts(final PaymentRequest request) throws Refusal {
+    private EvmSigner accounts(final PaymentRequest request) throws SigningRefusal {
         if (signer(request) instanceof EvmSigner signer) {
             return signer;
         }
-        throw new Refusal(request.network + " has no nonces");
+        throw new SigningRefusal(request.network + " has no nonces");
     }
 }

@@ -94,7 +94,7 @@ final class VaultEndpoint implements HttpHandler {
             }
             problem = "";
             respond(exchange, 200, signed);
-        } catch (final Refusal ex) {
+        } catch (final SigningRefusal ex) {
             LOGGER.warn("event=vault_refused action={} message=\"{}\"", action, ex.getMessage());
             respond(exchange, 409, Map.of("message", ex.getMessage()));
         } catch (final IllegalArgumentException ex) {
@@ -106,7 +106,7 @@ final class VaultEndpoint implements HttpHandler {
         }
     }
 
-    private void signStatement(final HttpExchange exchange, final SigningRequest request) throws Refusal, IOException {
+    private void signStatement(final HttpExchange exchange, final SigningRequest request) throws SigningRefusal, IOException {
         if (request == null || request.statement() == null || request.holders() == null) {
             throw new IllegalArgumentException("the body needs statement and holders");
         }
@@ -134,7 +134,7 @@ final class VaultEndpoint implements HttpHandler {
     }
 
     /** Executes an action, and returns its payments or, for a sweep, the raw transaction. */
-    private List<?> sign(final String action, final PaymentRequest request) throws Refusal, IOException {
+    private List<?> sign(final String action, final PaymentRequest request) throws SigningRefusal, IOException {
         compact();
         return switch (action) {
             case "pay" -> List.of(vault.pay(request));

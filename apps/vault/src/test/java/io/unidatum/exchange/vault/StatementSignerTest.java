@@ -37,7 +37,7 @@ class StatementSignerTest {
     }
 
     @Test
-    void shouldSignTheTotalsOfTheStatedSequence() throws Refusal {
+    void shouldSignTheTotalsOfTheStatedSequence() throws SigningRefusal {
         for (final Statement statement : List.of(statement(19, 100), statement(20, 150))) {
             final SigningRequest.Signatures signed = sign(statement);
 
@@ -57,7 +57,7 @@ class StatementSignerTest {
     }
 
     @Test
-    void shouldRefuseAnOldStateAndAnOldTime() throws Refusal {
+    void shouldRefuseAnOldStateAndAnOldTime() throws SigningRefusal {
         assertThatThrownBy(() -> sign(statement(9, 100))).hasMessageContaining("too old");
         final Statement early = statement(20, 150);
         nowMs += AssetTotals.KEEP_MS + 1_000;
@@ -77,7 +77,7 @@ class StatementSignerTest {
 
     /** The expected signatures pass ethers' and bitcoinjs-message's checks. */
     @Test
-    void shouldSignForItsOwnAddressesAlone() throws Refusal {
+    void shouldSignForItsOwnAddressesAlone() throws SigningRefusal {
         final String ether = new Addresses(ETHEREUM).wallets().get(1);
         final String coins = new Addresses(BITCOIN).deposit(1_001);
 
@@ -102,7 +102,7 @@ class StatementSignerTest {
                 1, nowMs / 1_000, sequence, Statement.NO_PREVIOUS, List.of(new Liability("BTC", total, ROOT)));
     }
 
-    private SigningRequest.Signatures sign(final Statement statement, final Holder... holders) throws Refusal {
+    private SigningRequest.Signatures sign(final Statement statement, final Holder... holders) throws SigningRefusal {
         return signer.sign(new SigningRequest(statement, List.of(holders)));
     }
 }

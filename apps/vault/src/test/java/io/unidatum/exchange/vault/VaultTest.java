@@ -254,13 +254,13 @@ class VaultTest extends VaultHarness {
     }
 
     private void awaitPayment(final long withdrawal) {
-        await().ignoreException(Refusal.class)
+        await().ignoreException(SigningRefusal.class)
                 .until(() -> vault.pay(asking(PRICE, withdrawal)).exists());
     }
 
     private void assertRefused(final long withdrawal, final String why) {
         assertThatThrownBy(() -> vault.pay(asking(PRICE, withdrawal)))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(SigningRefusal.class)
                 .hasMessageContaining(why);
     }
 }

@@ -61,7 +61,7 @@ final class AddressScan implements Scan {
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         NodeException failure = null;
         for (final URI node : network.nodes()) {
             try {
@@ -74,7 +74,7 @@ final class AddressScan implements Scan {
     }
 
     /** Checks the next page with one node. Outside a full run, addresses that were never used are skipped. */
-    boolean step(final Progress progress, final URI node) throws SQLException, NodeException {
+    boolean step(final ScanProgress progress, final URI node) throws SQLException, NodeException {
         final String name = network.name();
         final int limit = Math.min(PAGE, scope.size().keys());
         final long height = scope.read(connection -> NetworkBooks.scannedHeight(connection, name));

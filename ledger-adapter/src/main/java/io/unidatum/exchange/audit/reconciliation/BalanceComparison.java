@@ -32,7 +32,7 @@ final class BalanceComparison {
     private final Map<BalanceKey, BalancesPage.Entry> state = new LinkedHashMap<>();
     private final Map<BalanceKey, Row> rows = new LinkedHashMap<>();
     private final NavigableMap<Long, Long> sequenceByFirstAccount = new TreeMap<>();
-    private final Findings findings = new Findings();
+    private final ScanFindings findings = new ScanFindings();
     private final List<PartialSum> newCheckpoints = new ArrayList<>();
     private final Set<Long> suspects = new TreeSet<>();
     private final Map<BalanceKey, PartialSum> checkpoints;
@@ -85,7 +85,7 @@ final class BalanceComparison {
         return sums;
     }
 
-    Findings findings() {
+    ScanFindings findings() {
         return findings;
     }
 

@@ -20,18 +20,18 @@ record BalanceScan(RunScope scope, ClusterBalances cluster) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) {
+    public void begin(final ScanProgress progress, final ScanProgress previous) {
         progress.mark = previous.nextMark;
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException, InterruptedException {
+    public boolean step(final ScanProgress progress) throws SQLException, InterruptedException {
         if (!PartialSum.areComplete(progress.sums)) {
             // The slice has a long history. The cluster is queried again once the sums have caught up.
             progress.sums = scope.read(connection -> LedgerSums.advance(connection, progress.sums, scope.size()));
             return false;
         }
-        final AccountSelection selection = scope.read(connection -> new AccountSelection(connection, scope, progress));
+        final SliceAccounts selection = scope.read(connection -> new SliceAccounts(connection, scope, progress));
         final List<AccountRange> ranges = selection.ranges();
         long last = selection.last();
         if (!ranges.isEmpty()) {
@@ -54,7 +54,7 @@ record BalanceScan(RunScope scope, ClusterBalances cluster) implements Scan {
     }
 
     /** Returns false, and keeps the partial sums, if the accounts have too many entries for one step. */
-    private boolean compare(final List<ClusterBalances.Page> pages, final Progress progress)
+    private boolean compare(final List<ClusterBalances.Page> pages, final ScanProgress progress)
             throws SQLException, InterruptedException {
         awaitLedger(
                 pages.stream().mapToLong(ClusterBalances.Page::sequence).max().orElseThrow());

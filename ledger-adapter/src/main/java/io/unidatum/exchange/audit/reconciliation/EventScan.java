@@ -46,7 +46,7 @@ record EventScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) throws SQLException {
+    public void begin(final ScanProgress progress, final ScanProgress previous) throws SQLException {
         progress.mark = scope.read(LedgerSums::sequence);
         if (scope.isFull() || !scope.read(LedgerSums::hasCheckpoints)) {
             return;
@@ -60,7 +60,7 @@ record EventScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         final Long sliceEnd = scope.read(connection -> Sql.find(
                 connection,
                 SLICE_END,
@@ -74,7 +74,7 @@ record EventScan(RunScope scope) implements Scan {
         return end == progress.mark;
     }
 
-    private void check(final long after, final long upTo, final Progress progress) throws SQLException {
+    private void check(final long after, final long upTo, final ScanProgress progress) throws SQLException {
         final List<Fault> faults = scope.read(connection -> {
             final long from = Math.max(after, LedgerSums.openingSequence(connection));
             final List<Fault> found =

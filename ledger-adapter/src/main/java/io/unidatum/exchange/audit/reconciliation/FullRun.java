@@ -56,7 +56,7 @@ final class FullRun {
         }
         for (final Scan scan : scans) {
             try {
-                Progress progress = runner.load(scan);
+                ScanProgress progress = runner.load(scan);
                 if (isDue(progress, failures.get(scan.name()))) {
                     progress = runner.advance(scan, length.minusNanos(System.nanoTime() - beganNs), report);
                     failures.remove(scan.name());
@@ -74,7 +74,7 @@ final class FullRun {
             } catch (final SQLException | RuntimeException ex) {
                 failures.put(
                         scan.name(),
-                        new Failure(Failures.describe(ex), clock.instant().plus(retryDelay)));
+                        new Failure(FailureText.describe(ex), clock.instant().plus(retryDelay)));
             }
         }
         failures.values().forEach(failure -> report.unfinished(failure.reason()));
@@ -82,7 +82,7 @@ final class FullRun {
         return new Turn(report, isUnderWay, hasWorked && !isUnderWay);
     }
 
-    private boolean isDue(final Progress progress, final Failure failure) {
+    private boolean isDue(final ScanProgress progress, final Failure failure) {
         if (failure != null && clock.instant().isBefore(failure.retryAt())) {
             return false;
         }

@@ -52,12 +52,12 @@ record MovementScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) {
+    public void begin(final ScanProgress progress, final ScanProgress previous) {
         progress.cursor = Integer.MIN_VALUE;
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         final Slice slice = scope.read(connection -> read(connection, progress));
         progress.mark = slice.revision();
         progress.sums =
@@ -84,7 +84,7 @@ record MovementScan(RunScope scope) implements Scan {
         return slice.wallets().size() < scope.size().keys();
     }
 
-    private Slice read(final Connection connection, final Progress progress) throws SQLException {
+    private Slice read(final Connection connection, final ScanProgress progress) throws SQLException {
         final int chain = DecoinRecords.chain(connection);
         final long revision = Sql.number(connection, REVISION, chain);
         final long lastFinal = Sql.number(connection, LAST_FINAL);

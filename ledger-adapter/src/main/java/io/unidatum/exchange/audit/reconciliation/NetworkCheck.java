@@ -116,7 +116,7 @@ final class NetworkCheck {
         boolean isComplete = false;
         for (final URI node : books.network().nodes()) {
             try {
-                final Progress progress = new Progress();
+                final ScanProgress progress = new ScanProgress();
                 while (!scan.step(progress, node)) {
                     report.progress();
                 }

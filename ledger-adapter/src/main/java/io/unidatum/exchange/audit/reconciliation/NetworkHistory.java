@@ -113,12 +113,12 @@ record NetworkHistory(RunScope scope, String network, String asset) implements S
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) {
+    public void begin(final ScanProgress progress, final ScanProgress previous) {
         progress.cursor = NetworkTotals.NONE.height();
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         final NetworkTotals stored = scope.read(
                 connection -> Sql.find(connection, NEXT, NetworkTotals.NONE::plus, network, asset, progress.cursor));
         if (stored == null) {

@@ -65,12 +65,12 @@ public final class Reconciler {
             for (final Scan scan : ledgerScans(scope, cluster)) {
                 run.scan(scan);
             }
-            report.attempt(() -> new DecoinCheck(scope, node).run(run));
+            report.attempt(() -> new DecoinComparison(scope, node).run(run));
             new NetworkCheck(networks, scope, RETRY_DELAY).run(run);
             scope.reading().transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
             return report.end("");
         } catch (final SQLException ex) {
-            return report.end(Failures.describe(ex));
+            return report.end(FailureText.describe(ex));
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             return report.end("interrupted");
@@ -80,7 +80,7 @@ public final class Reconciler {
     /** Returns the scans that verify everything that quick runs take from checkpoints. */
     List<Scan> fullScans(final RunScope scope) {
         final List<Scan> scans = new ArrayList<>(ledgerScans(scope, cluster));
-        scans.addAll(new DecoinCheck(scope, node).scans());
+        scans.addAll(new DecoinComparison(scope, node).scans());
         scans.addAll(new NetworkCheck(networks, scope, RETRY_DELAY).scans());
         return scans;
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 /** The result of a reconciliation run. It is filled by the run's thread and not modified afterwards. */
 public final class Report {
     private final boolean completeHistory;
-    private final Findings findings = new Findings();
+    private final ScanFindings findings = new ScanFindings();
     private final List<String> notes = new ArrayList<>();
     private final List<Coverage> coverage = new ArrayList<>();
     private final Set<String> problems = new LinkedHashSet<>();
@@ -124,7 +124,7 @@ public final class Report {
         findings.add(difference);
     }
 
-    void include(final Findings part) {
+    void include(final ScanFindings part) {
         findings.addAll(part);
     }
 
@@ -144,7 +144,7 @@ public final class Report {
         try {
             part.run();
         } catch (final SQLException | RuntimeException ex) {
-            unfinished(Failures.describe(ex));
+            unfinished(FailureText.describe(ex));
         }
     }
 

@@ -8,15 +8,15 @@ import java.util.Optional;
 /** A run in progress. Each of its scans may take up to {@code limit}; a later run resumes one that needs longer. */
 record Run(RunScope scope, Duration limit, Report report) {
     /** Returns the scan's findings if it has finished. Otherwise, adds the reason to the report. */
-    Optional<Findings> scan(final Scan scan) throws InterruptedException {
+    Optional<ScanFindings> scan(final Scan scan) throws InterruptedException {
         try {
-            final Progress progress = new ScanRunner(scope, InstantSource.system()).advance(scan, limit, report);
+            final ScanProgress progress = new ScanRunner(scope, InstantSource.system()).advance(scan, limit, report);
             if (progress.isFinished()) {
                 return Optional.of(progress.findings);
             }
             report.postponed(scan.name());
         } catch (final SQLException | RuntimeException ex) {
-            report.unfinished(Failures.describe(ex));
+            report.unfinished(FailureText.describe(ex));
         }
         return Optional.empty();
     }

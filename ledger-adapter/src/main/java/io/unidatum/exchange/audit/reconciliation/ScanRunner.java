@@ -31,11 +31,11 @@ final class ScanRunner {
     }
 
     /** Returns the scan's latest stored pass, or one that has not started. */
-    Progress load(final Scan scan) throws SQLException {
+    ScanProgress load(final Scan scan) throws SQLException {
         final String json = scope.read(
                 connection -> Sql.find(connection, LOAD, row -> row.getString(1), scan.name(), scope.isFull()));
         try {
-            return json == null ? new Progress() : MAPPER.readValue(json, Progress.class);
+            return json == null ? new ScanProgress() : MAPPER.readValue(json, ScanProgress.class);
         } catch (final JsonProcessingException ex) {
             throw new SQLException(
                     "the row '" + scan.name() + "' of reconciliation_progress is invalid: delete it", ex);
@@ -48,12 +48,12 @@ final class ScanRunner {
      *
      * @param limit the time after which no further slice is started. At least one is checked.
      */
-    Progress advance(final Scan scan, final Duration limit, final Report report)
+    ScanProgress advance(final Scan scan, final Duration limit, final Report report)
             throws SQLException, InterruptedException {
-        Progress progress = load(scan);
+        ScanProgress progress = load(scan);
         try {
             if (scope.isReadOnly() || !progress.hasStarted() || progress.isFinished()) {
-                final Progress next = progress.nextPass(clock.millis());
+                final ScanProgress next = progress.nextPass(clock.millis());
                 scan.begin(next, progress);
                 progress = next;
             }
@@ -64,7 +64,7 @@ final class ScanRunner {
         }
     }
 
-    private void step(final Scan scan, final Progress progress, final Duration limit, final Report report)
+    private void step(final Scan scan, final ScanProgress progress, final Duration limit, final Report report)
             throws SQLException, InterruptedException {
         final long beganNs = System.nanoTime();
         long savedNs = beganNs;
@@ -88,7 +88,7 @@ final class ScanRunner {
         save(scan, progress);
     }
 
-    private void save(final Scan scan, final Progress progress) throws SQLException {
+    private void save(final Scan scan, final ScanProgress progress) throws SQLException {
         scope.write(connection -> Sql.change(
                 connection,
                 SAVE,

@@ -29,8 +29,8 @@ record SupplyScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
-        final Findings findings = new Findings();
+    public boolean step(final ScanProgress progress) throws SQLException {
+        final ScanFindings findings = new ScanFindings();
         final List<PartialSum> verified = new ArrayList<>();
         final List<PartialSum> sums = scope.read(connection -> {
             final List<BalanceKey> keys =
@@ -58,7 +58,7 @@ record SupplyScan(RunScope scope) implements Scan {
 
     /** Returns the sums of the assets that match. */
     private static List<PartialSum> compare(
-            final Connection connection, final List<PartialSum> sums, final Findings findings) throws SQLException {
+            final Connection connection, final List<PartialSum> sums, final ScanFindings findings) throws SQLException {
         final Map<Integer, BigDecimal> supplies = new HashMap<>();
         sums.forEach(sum -> supplies.merge(sum.group(), sum.amount().negate(), BigDecimal::add));
         final Map<Integer, BigDecimal> totals = new HashMap<>();

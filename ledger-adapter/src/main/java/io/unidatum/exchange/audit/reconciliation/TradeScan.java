@@ -53,7 +53,7 @@ record TradeScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) throws SQLException {
+    public void begin(final ScanProgress progress, final ScanProgress previous) throws SQLException {
         progress.mark = scope.read(connection -> Sql.number(connection, LAST_TRADE));
         if (scope.isFull() || !scope.read(LedgerSums::hasCheckpoints)) {
             return;
@@ -69,7 +69,7 @@ record TradeScan(RunScope scope) implements Scan {
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         final long after = Math.max(progress.cursor, lastUnchecked());
         if (after >= progress.mark) {
             return true;
@@ -86,13 +86,13 @@ record TradeScan(RunScope scope) implements Scan {
                 connection -> Math.max(Sql.number(connection, FIRST_TRADE) - 1, LedgerSums.openingTrade(connection)));
     }
 
-    private long sliceEnd(final long after, final int rows, final Progress progress) throws SQLException {
+    private long sliceEnd(final long after, final int rows, final ScanProgress progress) throws SQLException {
         final Long end =
                 scope.read(connection -> Sql.find(connection, SLICE_END, row -> row.getLong(1), after, rows - 1));
         return end == null ? progress.mark : Math.min(end, progress.mark);
     }
 
-    private void check(final long after, final long upTo, final Progress progress) throws SQLException {
+    private void check(final long after, final long upTo, final ScanProgress progress) throws SQLException {
         final List<Fault> faults = scope.read(connection -> {
             // History can be archived between any two transactions.
             final long from = Math.max(after, LedgerSums.openingTrade(connection));

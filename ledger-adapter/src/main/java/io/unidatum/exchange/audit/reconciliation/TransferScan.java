@@ -27,12 +27,12 @@ record TransferScan(RunScope scope, DecoinNodeClient node) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) {
+    public void begin(final ScanProgress progress, final ScanProgress previous) {
         progress.cursor = Long.MAX_VALUE;
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException {
+    public boolean step(final ScanProgress progress) throws SQLException {
         final int limit = Math.min(QUICK_TRANSFERS, scope.size().rows());
         final List<Map.Entry<Long, String>> transfers = scope.read(connection -> Sql.list(
                 connection,
@@ -41,14 +41,14 @@ record TransferScan(RunScope scope, DecoinNodeClient node) implements Scan {
                 DecoinRecords.chain(connection),
                 progress.cursor,
                 limit));
-        final Findings findings = new Findings();
+        final ScanFindings findings = new ScanFindings();
         long height = progress.cursor;
         Set<String> inBlock = Set.of();
         boolean isServed = true;
         for (final Map.Entry<Long, String> transfer : transfers) {
             if (transfer.getKey() != height) {
                 height = transfer.getKey();
-                final Optional<NodeBlock> block = DecoinCheck.await(node.blockWith(height, transfer.getValue()));
+                final Optional<NodeBlock> block = DecoinComparison.await(node.blockWith(height, transfer.getValue()));
                 inBlock = block.map(each -> Set.copyOf(each.transactionIds())).orElse(Set.of());
                 isServed = block.map(NodeBlock::isServed).orElse(true);
             } else if (!isServed) {

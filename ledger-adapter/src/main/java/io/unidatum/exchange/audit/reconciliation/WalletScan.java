@@ -44,7 +44,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
     }
 
     @Override
-    public void begin(final Progress progress, final Progress previous) throws SQLException {
+    public void begin(final ScanProgress progress, final ScanProgress previous) throws SQLException {
         progress.cursor = Integer.MIN_VALUE;
         if (!scope.isFull()) {
             final boolean wasClean = previous.isFinished() && previous.findings.differenceCount == 0;
@@ -55,7 +55,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
     }
 
     @Override
-    public boolean step(final Progress progress) throws SQLException, InterruptedException {
+    public boolean step(final ScanProgress progress) throws SQLException, InterruptedException {
         final int limit = Math.min(PAGE, scope.size().keys());
         final Instant since = Instant.ofEpochMilli(progress.mark);
         final List<Integer> ids = scope.read(
@@ -69,7 +69,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
             differences = compare(differences.keySet());
         }
         dropUnlistedSurpluses(differences);
-        final Findings findings = progress.findings;
+        final ScanFindings findings = progress.findings;
         for (final Difference difference : differences.values()) {
             findings.add(difference);
             findings.loss = findings.loss.add(difference.expected()).subtract(difference.found());
@@ -92,7 +92,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
             return;
         }
         for (final DecoinRecords.Wallet wallet : scope.read(connection -> DecoinRecords.wallets(connection, ids))) {
-            if (DecoinCheck.await(node.history(wallet.address())).isEmpty()) {
+            if (DecoinComparison.await(node.history(wallet.address())).isEmpty()) {
                 differences.remove(wallet.id());
             }
         }
@@ -101,7 +101,7 @@ record WalletScan(RunScope scope, DecoinNodeClient node) implements Scan {
     private Map<Integer, Difference> compare(final Collection<Integer> ids) throws SQLException {
         final Map<Integer, Difference> differences = new TreeMap<>();
         for (final DecoinRecords.Wallet wallet : scope.read(connection -> DecoinRecords.wallets(connection, ids))) {
-            final long balance = DecoinCheck.await(node.balance(wallet.address()));
+            final long balance = DecoinComparison.await(node.balance(wallet.address()));
             if (!wallet.explains(balance)) {
                 differences.put(
                         wallet.id(),

@@ -34,8 +34,8 @@ public final class GuardedRuns {
 
     public void run(final DecoinNodeClient node) throws SQLException, InterruptedException {
         final Report report = new Report(false, () -> {});
-        new DecoinCheck(scope, node).run(new Run(scope, ScanRunner.UNLIMITED, report));
-        guard.onRun(report.coverage(), Set.of(DecoinCheck.NETWORK));
+        new DecoinComparison(scope, node).run(new Run(scope, ScanRunner.UNLIMITED, report));
+        guard.onRun(report.coverage(), Set.of(DecoinComparison.NETWORK));
     }
 
     public Set<String> paused() throws SQLException {

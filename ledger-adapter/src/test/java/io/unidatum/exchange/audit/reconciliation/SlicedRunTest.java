@@ -23,13 +23,13 @@ class SlicedRunTest {
     private static final Duration INTERVAL = Duration.ofMinutes(5);
     private static final int MAX_TURNS = 100;
 
-    private GeneratedLedger ledger;
+    private AgreeingLedger ledger;
     private BalanceSource cluster;
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
 
     @BeforeEach
     void fill() throws SQLException {
-        ledger = new GeneratedLedger(ACCOUNTS);
+        ledger = new AgreeingLedger(ACCOUNTS);
         cluster = ledger;
     }
 

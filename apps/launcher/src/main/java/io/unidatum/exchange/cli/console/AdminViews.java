@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.AccountView;
@@ -141,7 +141,7 @@ final class AdminViews {
         final ExchangeView view = page.view();
         final AccountView account = view.account(number);
         if (account == null) {
-            throw new Refusal(404, "NOT_FOUND", "there is no such account");
+            throw new RequestRefusal(404, "NOT_FOUND", "there is no such account");
         }
         final Map<String, Object> details = account(page, account);
         details.put(

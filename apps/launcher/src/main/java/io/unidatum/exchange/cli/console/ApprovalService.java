@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminConsole;
@@ -98,7 +98,7 @@ final class ApprovalService {
         final PendingApprovals.Request request = waiting.find(id);
         require(person, request.role());
         if (request.person().equals(person.name())) {
-            throw new Refusal(403, "SECOND_PERSON", "another person must approve your request");
+            throw new RequestRefusal(403, "SECOND_PERSON", "another person must approve your request");
         }
         final AdminConsole.Plan plan = plan(request.person(), request.wish());
         waiting.take(id);
@@ -188,7 +188,7 @@ final class ApprovalService {
 
     private static void require(final Person person, final Role role) {
         if (!person.may(role)) {
-            throw new Refusal(403, "ROLE_NEEDED", "this needs the role " + role.word());
+            throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role " + role.word());
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminConsole;
 import io.unidatum.exchange.runtime.health.HealthStatus;
@@ -105,10 +105,10 @@ final class ConsoleRoutes {
     }
 
     /** Maps a failure to an error response. Returns null for an internal error. */
-    static Refusal explain(final Throwable failure) {
-        if (failure instanceof Refusal refusal) {
+    static RequestRefusal explain(final Throwable failure) {
+        if (failure instanceof RequestRefusal refusal) {
             return refusal;
         }
-        return failure instanceof UserError ? new Refusal(400, "REFUSED", failure.getMessage()) : null;
+        return failure instanceof UserError ? new RequestRefusal(400, "REFUSED", failure.getMessage()) : null;
     }
 }

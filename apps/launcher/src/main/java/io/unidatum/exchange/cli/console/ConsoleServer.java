@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.web.Brand;
 import io.unidatum.exchange.web.DocsPages;
@@ -79,7 +79,7 @@ final class ConsoleServer implements AutoCloseable {
         final String origin = request.getHeader("Origin");
         final boolean isOwn = origin == null || OWN_ORIGIN.isOwn(origin, request.authority());
         if (request.getHeader(OWN_HEADER) == null || !isOwn) {
-            refuse(ctx, new Refusal(403, "FOREIGN_PAGE", "only the operators' page may send this request"));
+            refuse(ctx, new RequestRefusal(403, "FOREIGN_PAGE", "only the operators' page may send this request"));
         } else {
             ctx.next();
         }
@@ -96,7 +96,7 @@ final class ConsoleServer implements AutoCloseable {
             try {
                 body = body(ctx);
             } catch (final JsonProcessingException ex) {
-                refuse(ctx, new Refusal(400, "INVALID_BODY", "the body is not JSON"));
+                refuse(ctx, new RequestRefusal(400, "INVALID_BODY", "the body is not JSON"));
                 return;
             }
             final Cookie cookie = ctx.request().getCookie(COOKIE);
@@ -125,7 +125,7 @@ final class ConsoleServer implements AutoCloseable {
                 requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
         final Person person = session == null ? null : people.person(session);
         if (requiresLogin && person == null) {
-            throw new Refusal(401, "LOG_IN", "log in first");
+            throw new RequestRefusal(401, "LOG_IN", "log in first");
         }
         return new Call(person, session, body, from);
     }
@@ -155,16 +155,16 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     private static void fail(final RoutingContext ctx, final Throwable failure) {
-        final Refusal refusal = ConsoleRoutes.explain(failure);
+        final RequestRefusal refusal = ConsoleRoutes.explain(failure);
         if (refusal == null) {
             LOG.error("event=request_failed path={}", ctx.request().path(), failure);
-            refuse(ctx, new Refusal(500, "INTERNAL", "an internal error occurred: see the log of this process"));
+            refuse(ctx, new RequestRefusal(500, "INTERNAL", "an internal error occurred: see the log of this process"));
         } else {
             refuse(ctx, refusal);
         }
     }
 
-    private static void refuse(final RoutingContext ctx, final Refusal refusal) {
+    private static void refuse(final RoutingContext ctx, final RequestRefusal refusal) {
         send(ctx, refusal.status(), Map.of("error", Map.of("code", refusal.code(), "message", refusal.getMessage())));
     }
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminConsole;
@@ -60,7 +60,7 @@ final class CustomerService {
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(",", "{", "}"));
             response.putAll(records.query(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
-        } catch (final Refusal | UserError ex) {
+        } catch (final RequestRefusal | UserError ex) {
             response.put("problem", ex.getMessage());
         }
         response.put("accounts", console.read(state -> AdminViews.accounts(state, hits)));
@@ -158,7 +158,7 @@ final class CustomerService {
 
     private static void require(final Person person) {
         if (!person.seesCustomers()) {
-            throw new Refusal(403, "ROLE_NEEDED", "this needs the role support or treasury");
+            throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role support or treasury");
         }
     }
 

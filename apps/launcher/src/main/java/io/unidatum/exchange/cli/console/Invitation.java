@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +52,8 @@ record Invitation(String name, Set<Role> roles, long made) {
     }
 
     /** Returns the error for an invalid, used or expired invitation. */
-    static Refusal invalid() {
-        return new Refusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
+    static RequestRefusal invalid() {
+        return new RequestRefusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
     }
 
     /** Derives the TOTP secret from the token. It is deterministic, so it need not be stored before acceptance. */

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.Passwords;
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,7 +40,7 @@ final class LoginService {
         final Person person = people.find(name);
         final boolean isValid = passwords.verify(password, person == null ? null : person.password());
         if (!isValid || !consumeTotp(name, HexFormat.of().parseHex(person.secret()), code)) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     401,
                     "WRONG_LOG_IN",
                     "name, password or code is wrong; each code works only once: wait for the next");
@@ -71,7 +71,7 @@ final class LoginService {
             final byte[] secret = Invitation.secretOf(token, key);
             Passwords.check(password == null ? "" : password, invitation.name() + "@");
             if (!consumeTotp(invitation.name(), secret, code)) {
-                throw new Refusal(401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
+                throw new RequestRefusal(401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
             }
             person = new Person(
                     invitation.name(),
@@ -109,7 +109,7 @@ final class LoginService {
         attempts.values().removeIf(old -> old.until < now);
         final Attempts before = attempts.getOrDefault(bucketOf(name), new Attempts(0, now + LIMIT_WINDOW.toMillis()));
         if (before.number >= MAX_ATTEMPTS) {
-            throw new Refusal(429, "TOO_MANY_ATTEMPTS", "too many attempts: wait 15 minutes, or ask for an invitation");
+            throw new RequestRefusal(429, "TOO_MANY_ATTEMPTS", "too many attempts: wait 15 minutes, or ask for an invitation");
         }
         attempts.put(bucketOf(name), new Attempts(before.number + 1, before.until));
     }

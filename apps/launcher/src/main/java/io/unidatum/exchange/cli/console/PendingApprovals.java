@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class PendingApprovals {
         return all().stream()
                 .filter(request -> request.id == id)
                 .findFirst()
-                .orElseThrow(() -> new Refusal(404, "NOT_FOUND", "this request is no longer waiting"));
+                .orElseThrow(() -> new RequestRefusal(404, "NOT_FOUND", "this request is no longer waiting"));
     }
 
     /** Removes a request. If several operators approve or reject it concurrently, only one call succeeds. */

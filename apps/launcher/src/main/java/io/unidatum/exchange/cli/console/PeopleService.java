@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -117,7 +117,7 @@ final class PeopleService {
 
     private static void requireOwner(final Call call) {
         if (!call.person().may(Role.OWNER)) {
-            throw new Refusal(403, "ROLE_NEEDED", "this needs the role " + Role.OWNER.word());
+            throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role " + Role.OWNER.word());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.gateway.ops.status.StatusRecords;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -78,8 +78,8 @@ final class Records {
         }
     }
 
-    private static Refusal unusable(final SQLException ex) {
-        return new Refusal(503, "NO_POSTGRES", "PostgreSQL cannot be used: " + ex.getMessage());
+    private static RequestRefusal unusable(final SQLException ex) {
+        return new RequestRefusal(503, "NO_POSTGRES", "PostgreSQL cannot be used: " + ex.getMessage());
     }
 
     List<Map<String, Object>> run(final Connection connection, final String name, final Map<String, Object> values)

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.accounts.Refusal;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Customer;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
@@ -59,7 +59,7 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
                 run(client, new SupportRequests(postgres.connections(data, "exchange-support")));
             } catch (final SQLException ex) {
                 throw postgres.unusable(ex);
-            } catch (final Refusal ex) {
+            } catch (final RequestRefusal ex) {
                 throw new UserError(ex.getMessage());
             }
         }

@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The differences that were found, and counts of what was compared. Stored as part of a {@link Progress}. */
+/** The differences that were found, and counts of what was compared. Stored as part of a {@link ScanProgress}. */
 @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
-final class Findings {
+final class ScanFindings {
     /** Differences beyond this limit are counted but not stored. */
     private static final int MAX_KEPT = 1_000;
 
@@ -30,12 +30,12 @@ final class Findings {
         }
     }
 
-    void addDifferences(final Findings other) {
+    void addDifferences(final ScanFindings other) {
         other.differences.forEach(this::add);
         differenceCount += other.differenceCount - other.differences.size();
     }
 
-    void addAll(final Findings other) {
+    void addAll(final ScanFindings other) {
         addDifferences(other);
         accounts += other.accounts;
         balances += other.balances;

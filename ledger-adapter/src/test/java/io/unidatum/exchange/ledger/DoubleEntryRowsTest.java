@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every row produced by a scripted journal, written both command by command and as one batch. */
-class LedgerRowsTest {
+class DoubleEntryRowsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final int DEC = 1;

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SnapshotScheduleTest {
+class BookSnapshotScheduleTest {
     private static final int DEPTH = FeedLayout.MAX_SNAPSHOT_LEVELS;
-    private static final int REPEATS_PER_ROUND = SnapshotSchedule.REPEATED_LEVELS_PER_ROUND / DEPTH;
+    private static final int REPEATS_PER_ROUND = BookSnapshotSchedule.REPEATED_LEVELS_PER_ROUND / DEPTH;
 
-    private final SnapshotSchedule schedule = new SnapshotSchedule();
-    private final List<Market> markets = new ArrayList<>();
+    private final BookSnapshotSchedule schedule = new BookSnapshotSchedule();
+    private final List<PublishedMarket> markets = new ArrayList<>();
     private long nowNs;
 
     @Test
@@ -28,7 +28,7 @@ class SnapshotScheduleTest {
     void shouldSpreadRepeatsOfDeepBooksOverSeveralRounds() {
         addMarkets(2 * REPEATS_PER_ROUND, DEPTH + 10);
 
-        final List<Market> first = round();
+        final List<PublishedMarket> first = round();
 
         assertThat(first).hasSize(REPEATS_PER_ROUND);
         assertThat(round()).hasSize(REPEATS_PER_ROUND).doesNotContainAnyElementsOf(first);
@@ -37,10 +37,10 @@ class SnapshotScheduleTest {
     @Test
     void shouldNotDelayASnapshotThatReceiversNeed() {
         addMarkets(2 * REPEATS_PER_ROUND, DEPTH + 10);
-        final List<Market> sent = round();
-        final Market shortened = sent.get(0);
-        final Market busy = sent.get(1);
-        final Market improved = sent.get(2);
+        final List<PublishedMarket> sent = round();
+        final PublishedMarket shortened = sent.get(0);
+        final PublishedMarket busy = sent.get(1);
+        final PublishedMarket improved = sent.get(2);
 
         change(shortened, DEPTH, -1);
         for (int i = 0; i < DEPTH; i++) {
@@ -53,7 +53,7 @@ class SnapshotScheduleTest {
 
     private void addMarkets(final int count, final int levels) {
         for (int id = 1; id <= count; id++) {
-            final Market market = new Market(id, "M" + id);
+            final PublishedMarket market = new PublishedMarket(id, "M" + id);
             for (int price = 1; price <= levels; price++) {
                 change(market, price, 1);
             }
@@ -62,20 +62,20 @@ class SnapshotScheduleTest {
         schedule.start(nowNs);
     }
 
-    private static void change(final Market market, final long price, final int orders) {
+    private static void change(final PublishedMarket market, final long price, final int orders) {
         market.onBookEvent(market.sequence() + 1, 0);
         market.changeLevel(Side.BUY, price, orders, orders);
     }
 
-    private List<Market> round() {
-        final List<Market> sent = new ArrayList<>();
+    private List<PublishedMarket> round() {
+        final List<PublishedMarket> sent = new ArrayList<>();
         for (int turn = 0; turn < markets.size(); turn++) {
-            final Market market = schedule.poll(nowNs, markets);
+            final PublishedMarket market = schedule.poll(nowNs, markets);
             if (market != null) {
                 schedule.onSent(market);
                 sent.add(market);
             }
-            nowNs += SnapshotSchedule.ROUND_NS / markets.size();
+            nowNs += BookSnapshotSchedule.ROUND_NS / markets.size();
         }
         return sent;
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The position and findings of one pass of a {@link Scan}. It is stored as JSON, so field names must not change. */
 @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
-final class Progress {
+final class ScanProgress {
     private static final int MAX_SUSPECTS = 1_000;
 
     long startedMs;
@@ -31,8 +31,8 @@ final class Progress {
     /** The previous pass's suspects. */
     Set<Long> rechecks = new HashSet<>();
 
-    Findings findings = new Findings();
-    Findings previousFindings = new Findings();
+    ScanFindings findings = new ScanFindings();
+    ScanFindings previousFindings = new ScanFindings();
 
     boolean hasStarted() {
         return startedMs != 0;
@@ -49,14 +49,14 @@ final class Progress {
     }
 
     /** The findings to report. Differences remain until a later pass has finished without them. */
-    Findings reported() {
+    ScanFindings reported() {
         return isFinished() || findings.differenceCount >= previousFindings.differenceCount
                 ? findings
                 : previousFindings;
     }
 
-    Progress nextPass(final long nowMs) {
-        final Progress next = new Progress();
+    ScanProgress nextPass(final long nowMs) {
+        final ScanProgress next = new ScanProgress();
         next.startedMs = nowMs;
         next.previousFindings = reported();
         next.rechecks.addAll(suspects);

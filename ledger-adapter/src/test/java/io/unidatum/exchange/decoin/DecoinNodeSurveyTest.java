@@ -6,7 +6,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import org.junit.jupiter.api.Test;
 
 /** Tests the diagnostics for a node that is not configured as the exchange requires. */
-class NodeSurveyTest {
+class DecoinNodeSurveyTest {
     @Test
     void shouldTellOfANodeThatIsNotAloneAndOfOneWhoseStakeIsTheStockOne() throws Exception {
         final DecoinDevnetContext ctx = SettlementHarness.fastNode();

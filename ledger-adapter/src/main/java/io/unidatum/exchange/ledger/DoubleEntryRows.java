@@ -11,7 +11,7 @@ import org.postgresql.PGConnection;
  * A batch's double-entry rows. Every movement is recorded as a debit and an equal credit, so an event's entries always
  * sum to zero. Those of trades are stored only in the original layout. Not thread safe.
  */
-final class LedgerRows {
+final class DoubleEntryRows {
     private final List<Movement> movements = new ArrayList<>();
     private final List<Trade> trades = new ArrayList<>();
 

@@ -12,7 +12,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * per round is limited, so a large exchange spreads them over several rounds. A snapshot with data that receivers may
  * lack is always sent in the market's next turn. Not thread safe.
  */
-final class SnapshotSchedule {
+final class BookSnapshotSchedule {
     /** The duration of a round. It is slightly shorter than the guaranteed snapshot interval, to allow for delays. */
     static final long ROUND_NS = FeedLayout.SNAPSHOT_INTERVAL_NS * 9 / 10;
 
@@ -36,7 +36,7 @@ final class SnapshotSchedule {
      * and ask.
      */
     private record Coverage(long sequence, boolean isTruncated, long worstBid, long worstAsk) {
-        static Coverage of(final Market market) {
+        static Coverage of(final PublishedMarket market) {
             final PriceLevels bids = market.bids();
             final PriceLevels asks = market.asks();
             return new Coverage(
@@ -62,7 +62,7 @@ final class SnapshotSchedule {
     }
 
     /** Returns a market whose snapshot is due, or null if there is none. */
-    Market poll(final long nowNs, final List<Market> markets) {
+    PublishedMarket poll(final long nowNs, final List<PublishedMarket> markets) {
         if (turn >= markets.size() && nowNs - roundStartNs >= ROUND_NS) {
             roundStartNs = nowNs;
             round++;
@@ -72,7 +72,7 @@ final class SnapshotSchedule {
             if (turn == 0) {
                 roundsPerRepeat = roundsPerRepeat(markets);
             }
-            final Market market = markets.get(turn++);
+            final PublishedMarket market = markets.get(turn++);
             if ((round + turn) % roundsPerRepeat == 0 || isNeeded(market)) {
                 return market;
             }
@@ -80,11 +80,11 @@ final class SnapshotSchedule {
         return null;
     }
 
-    void onSent(final Market market) {
+    void onSent(final PublishedMarket market) {
         sentById.put(market.instrumentId(), Coverage.of(market));
     }
 
-    private boolean isNeeded(final Market market) {
+    private boolean isNeeded(final PublishedMarket market) {
         final Coverage sent = sentById.get(market.instrumentId());
         if (sent == null || sent.sequence == market.sequence()) {
             // Either the book is unchanged, or it has had no snapshot yet. The resync sends the first one, at a limited
@@ -99,9 +99,9 @@ final class SnapshotSchedule {
         return sent.isTruncated && (!now.isTruncated || now.worstBid < sent.worstBid || now.worstAsk > sent.worstAsk);
     }
 
-    private static int roundsPerRepeat(final List<Market> markets) {
+    private static int roundsPerRepeat(final List<PublishedMarket> markets) {
         int total = 0;
-        for (final Market market : markets) {
+        for (final PublishedMarket market : markets) {
             total += levels(market.bids()) + levels(market.asks());
         }
         return 1 + (total - 1) / REPEATED_LEVELS_PER_ROUND;

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /** An instrument's book, together with its recent trades and 24-hour statistics. Not thread safe. */
-final class Market extends Book {
+final class PublishedMarket extends Book {
     static final int MAX_RECENT_TRADES = 1_000;
 
     private final Deque<LastTrade> trades = new ArrayDeque<>(MAX_RECENT_TRADES);
@@ -16,7 +16,7 @@ final class Market extends Book {
     private long lastQuantity;
     private long changedMinute = Long.MAX_VALUE;
 
-    Market(final long instrumentId, final String symbol) {
+    PublishedMarket(final long instrumentId, final String symbol) {
         super(instrumentId, symbol);
         recordWindowChanges(true);
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
  * Compares the ledger's DEC balances with settlement's records. If a DeCoin node is configured, also compares those
  * records with the chain.
  */
-record DecoinCheck(RunScope scope, DecoinNodeClient node) {
+record DecoinComparison(RunScope scope, DecoinNodeClient node) {
     static final String NETWORK = "decoin";
 
     /** The scans of a full run. */
@@ -39,8 +39,8 @@ record DecoinCheck(RunScope scope, DecoinNodeClient node) {
             report.note("DECOIN_NODE_URL is not set: the wallets were compared with the records only");
             return;
         }
-        final Optional<Findings> wallets = run.scan(new WalletScan(scope, node));
-        final Optional<Findings> transfers = run.scan(new TransferScan(scope, node));
+        final Optional<ScanFindings> wallets = run.scan(new WalletScan(scope, node));
+        final Optional<ScanFindings> transfers = run.scan(new TransferScan(scope, node));
         // A node that lacks our transfers is behind or on another chain, so its balances prove nothing.
         if (wallets.isPresent() && transfers.isPresent() && transfers.get().differenceCount == 0) {
             assess(chain, wallets.get().loss, report);

@@ -1,21 +1,21 @@
 package io.unidatum.exchange.accounts;
 
 /** Rejects a request with an HTTP status and an error code. This is an expected outcome, so it has no stack trace. */
-public final class Refusal extends RuntimeException {
+public final class RequestRefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
     private final String code;
 
     /** Creates a refusal. The message is shown to the user and should explain what to do. */
-    public Refusal(final int status, final String code, final String message) {
+    public RequestRefusal(final int status, final String code, final String message) {
         super(message, null, false, false);
         this.status = status;
         this.code = code;
     }
 
-    static Refusal invalid(final String field, final String message) {
-        return new Refusal(400, "INVALID_" + field.toUpperCase(java.util.Locale.ROOT), message);
+    static RequestRefusal invalid(final String field, final String message) {
+        return new RequestRefusal(400, "INVALID_" + field.toUpperCase(java.util.Locale.ROOT), message);
     }
 
     /** The HTTP status, 4xx or 5xx. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * that have no row in PostgreSQL. A quick pass selects the accounts whose rows differ from their checkpoints, plus all
  * accounts of one window, which advances with each pass.
  */
-final class AccountSelection {
+final class SliceAccounts {
     /** The cluster's page size. A wrong value only causes additional requests. */
     private static final int BALANCES_PER_PAGE = 40;
 
@@ -46,7 +46,7 @@ final class AccountSelection {
     private long last;
     private long nextMark;
 
-    AccountSelection(final Connection connection, final RunScope scope, final Progress progress) throws SQLException {
+    SliceAccounts(final Connection connection, final RunScope scope, final ScanProgress progress) throws SQLException {
         final int keys = scope.size().keys();
         last = progress.cursor - 1;
         nextMark = progress.nextMark;

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Provides pooled access to the {@code people} schema. PostgreSQL may be unavailable at start-up or at any later time.
  * Thread safe.
  */
-final class Database implements AutoCloseable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Database.class);
+final class PeopleDatabase implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PeopleDatabase.class);
     private static final String SCHEMA = "people";
     private static final int CONNECTIONS = 8;
     private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
@@ -34,7 +34,7 @@ final class Database implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    Database(final DataSource direct) {
+    PeopleDatabase(final DataSource direct) {
         this.direct = direct;
         pool = new PoolBuilder("people", direct, CONNECTIONS)
                 .sessionSql("SET search_path TO " + SCHEMA)
@@ -68,7 +68,7 @@ final class Database implements AutoCloseable {
         return isReady;
     }
 
-    /** Runs the work in one transaction. Any exception, including a {@link Refusal}, rolls it back. */
+    /** Runs the work in one transaction. Any exception, including a {@link RequestRefusal}, rolls it back. */
     <T> T run(final Work<T> work) {
         if (!isReady) {
             throw unavailable();
@@ -107,8 +107,8 @@ final class Database implements AutoCloseable {
         return run(connection -> Sql.is(connection, sql, values));
     }
 
-    private static Refusal unavailable() {
-        return new Refusal(
+    private static RequestRefusal unavailable() {
+        return new RequestRefusal(
                 503,
                 "PEOPLE_UNAVAILABLE",
                 "log-in and sign-up are unavailable, because their database does not answer: people who are logged in"

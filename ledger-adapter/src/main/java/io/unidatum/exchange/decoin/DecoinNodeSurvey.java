@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * Periodically queries the node's validators, block capacity and peers. An older node without these endpoints is
  * assumed to have default settings and no peers. Never blocks.
  */
-final class NodeSurvey {
+final class DecoinNodeSurvey {
     private static final long INTERVAL_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final DecoinNodeClient client;
@@ -23,7 +23,7 @@ final class NodeSurvey {
     private long carries = -1;
     private String advice;
 
-    NodeSurvey(final DecoinNodeClient client, final WalletBook book, final long retryMs) {
+    DecoinNodeSurvey(final DecoinNodeClient client, final WalletBook book, final long retryMs) {
         this.client = client;
         this.book = book;
         this.retryMs = retryMs;

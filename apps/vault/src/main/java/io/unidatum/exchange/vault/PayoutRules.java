@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which withdrawals may be paid. Addresses and amounts come from the journal, limits from the settings. */
-record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file) {
+record PayoutRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> journal, SignedFile file) {
     /** Overridden because the networks' URLs can contain passwords. */
     @Override
     public String toString() {
@@ -28,9 +28,9 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
     /**
      * Returns an open withdrawal; empty if no configured network pays its asset and the file has no record of it.
      *
-     * @throws Refusal if it is not open, which may only mean that the vault has not read it yet.
+     * @throws SigningRefusal if it is not open, which may only mean that the vault has not read it yet.
      */
-    Optional<Payment.Withdrawal> payable(final long id) throws Refusal {
+    Optional<Payment.Withdrawal> payable(final long id) throws SigningRefusal {
         return Optional.of(open(id))
                 .filter(open -> Destination.parse(open.address()).among(networks, open.asset()) != null
                         || file.find(open.withdrawal()).isPresent())
@@ -48,13 +48,13 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
     /**
      * Returns an open withdrawal's payment on any network; empty if it is known to have none.
      *
-     * @throws Refusal if it is not open, or is older than the file.
+     * @throws SigningRefusal if it is not open, or is older than the file.
      */
-    Optional<Payment> signedFor(final long id) throws Refusal {
+    Optional<Payment> signedFor(final long id) throws SigningRefusal {
         final Payment.Withdrawal withdrawal = open(id).withdrawal();
         final Optional<Payment> payment = file.find(withdrawal);
         if (payment.isEmpty() && !file.knows(withdrawal)) {
-            throw new Refusal("withdrawal " + id + " is older than the vault's file, which cannot tell whether it was"
+            throw new SigningRefusal("withdrawal " + id + " is older than the vault's file, which cannot tell whether it was"
                     + " paid: find out, and end it by hand");
         }
         return payment;
@@ -66,21 +66,21 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
      * @param besides the payment's other outputs, which also count against the hourly limit.
      */
     Output output(final String networkName, final long id, final List<Output> besides, final HourlyLimits limits)
-            throws Refusal {
+            throws SigningRefusal {
         final OpenWithdrawal open = open(id);
         final Destination destination = Destination.parse(open.address());
         final NetworkSettings network = destination.among(networks, open.asset());
         if (network == null || !network.name().equals(networkName) || !network.withdrawals()) {
-            throw new Refusal("withdrawal " + id + " of " + open.asset() + " is not paid on " + networkName);
+            throw new SigningRefusal("withdrawal " + id + " of " + open.asset() + " is not paid on " + networkName);
         }
         final NetworkAsset asset = network.asset(open.asset());
         final Output output = new Output(
                 destination
                         .on(network)
-                        .orElseThrow(() -> new Refusal(open.address() + " is no address of " + networkName)),
+                        .orElseThrow(() -> new SigningRefusal(open.address() + " is no address of " + networkName)),
                 asset.asset(),
                 asset.units(open.withdrawal().amount())
-                        .orElseThrow(() -> new Refusal(asset.asset() + " has fewer decimals on " + networkName)),
+                        .orElseThrow(() -> new SigningRefusal(asset.asset() + " has fewer decimals on " + networkName)),
                 open.withdrawal(),
                 false);
         limits.allow(
@@ -90,10 +90,10 @@ record WithdrawalRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal>
         return output;
     }
 
-    private OpenWithdrawal open(final long id) throws Refusal {
+    private OpenWithdrawal open(final long id) throws SigningRefusal {
         final OpenWithdrawal open = journal.get(id);
         if (open == null) {
-            throw new Refusal("the journal has no open withdrawal " + id);
+            throw new SigningRefusal("the journal has no open withdrawal " + id);
         }
         return open;
     }

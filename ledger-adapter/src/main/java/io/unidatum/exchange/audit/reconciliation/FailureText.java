@@ -7,10 +7,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Describes why a part of a run has failed. */
-final class Failures {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Failures.class);
+final class FailureText {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FailureText.class);
 
-    private Failures() {}
+    private FailureText() {}
 
     static String describe(final Exception failure) {
         if (failure instanceof SQLException ex) {

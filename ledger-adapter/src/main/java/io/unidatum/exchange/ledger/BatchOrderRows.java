@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** The orders that a batch creates or changes, with one row per order. Not thread safe. */
-final class OrderRows {
+final class BatchOrderRows {
     private final Long2ObjectHashMap<OrderRow> rowByOrderId = new Long2ObjectHashMap<>();
     /** In id order, which is also their order on disk. */
     private final List<OrderRow> created = new ArrayList<>();
@@ -70,7 +70,7 @@ final class OrderRows {
     /** Sends all rows as part of the connection's transaction. */
     void write(final Connection connection, final LedgerLayout layout, final Partitions partitions)
             throws SQLException {
-        NewOrders.write(connection, layout.newOrders(), created);
+        OrderInserts.write(connection, layout.newOrders(), created);
         for (final OrderRow row : created) {
             partitions.created(row.orderId, TimeUnit.NANOSECONDS.toMicros(row.createdAtNs));
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A ledger in which each customer has deposited three assets, and a state machine that agrees with it and pages its
  * balances as the real one does.
  */
-final class GeneratedLedger implements BalanceSource, AutoCloseable {
+final class AgreeingLedger implements BalanceSource, AutoCloseable {
     static final long FIRST = 1_000;
     static final long DEPOSIT = 10_000;
 
@@ -31,7 +31,7 @@ final class GeneratedLedger implements BalanceSource, AutoCloseable {
 
     private long sequence;
 
-    GeneratedLedger(final int accounts) throws SQLException {
+    AgreeingLedger(final int accounts) throws SQLException {
         final TestPostgres postgres = TestPostgres.shared();
         dataSource = postgres.dataSource(postgres.createPartitionedDatabase(), 2);
         database = new Database(dataSource);

@@ -11,7 +11,7 @@ import java.util.List;
  * Maps an order's terms and state to the columns of its row. A term that is not set is stored as NULL. The gateway's
  * class of the same name reads them back. Stateless.
  */
-final class OrderColumns {
+final class OrderColumnWriter {
     /** The columns, in the order in which {@link #write} writes them. */
     static final List<String> NAMES = List.of(
             "instrument_id",
@@ -43,7 +43,7 @@ final class OrderColumns {
             "last_sequence",
             "updated_at");
 
-    private OrderColumns() {}
+    private OrderColumnWriter() {}
 
     /** Appends the columns to the current row. */
     static void write(final CopyRows row, final OrderSpec order, final OrderState state) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.postgresql.PGConnection;
 
 /** Inserts the orders that a batch creates, in the state that they have at its end. Stateless. */
-final class NewOrders {
+final class OrderInserts {
     /** The columns that are neither terms nor state. */
     private static final List<String> OWN_COLUMNS = List.of(
             "order_id",
@@ -23,17 +23,17 @@ final class NewOrders {
 
     private static final List<String> GROUP_COLUMNS = List.of("is_head", "ended_sequence", "member_ids", "member_ends");
 
-    private NewOrders() {}
+    private OrderInserts() {}
 
     /** Sends the orders as part of the connection's transaction. */
-    static void write(final Connection connection, final OrderTable table, final List<OrderRow> orders)
+    static void write(final Connection connection, final StoredOrderTable table, final List<OrderRow> orders)
             throws SQLException {
         if (orders.isEmpty()) {
             return;
         }
-        final boolean isCompact = table == OrderTable.COMPACT;
+        final boolean isCompact = table == StoredOrderTable.COMPACT;
         final List<String> columns = new ArrayList<>(OWN_COLUMNS);
-        columns.addAll(OrderColumns.NAMES);
+        columns.addAll(OrderColumnWriter.NAMES);
         if (isCompact) {
             columns.addAll(GROUP_COLUMNS);
         }
@@ -61,7 +61,7 @@ final class NewOrders {
                 .putInt(order.takerRate)
                 .putAmount(order.reducedQuantity)
                 .putBoolean(order.awaitsBook || order.wasPending && !order.hasStoppedWaiting);
-        OrderColumns.write(row, order.spec(), order.state());
+        OrderColumnWriter.write(row, order.spec(), order.state());
     }
 
     private static void encodeGroup(final CopyRows row, final OrderRow order) {

@@ -13,21 +13,21 @@ import org.agrona.DirectBuffer;
  * Maintains all markets from journal events. Books and trades may be restored to different sequences, so each skips the
  * events that it already includes. Not thread safe.
  */
-final class Markets {
-    private final BookBuilder<Market> books = new BookBuilder<>(this::create, new PooledOrders());
+final class PublishedMarkets {
+    private final BookBuilder<PublishedMarket> books = new BookBuilder<>(this::create, new PooledOrders());
     private final Map<String, SavedTrades.SavedMarket> savedBySymbol = new HashMap<>();
     private final TradeDecoder trade = new TradeDecoder();
-    private final MarketListener listener;
+    private final PublishedMarketListener listener;
     private long booksKnownTo;
     private long tradesKnownTo;
 
-    Markets(final MarketListener listener) {
+    PublishedMarkets(final PublishedMarketListener listener) {
         this.listener = listener;
         books.listener(listener);
     }
 
     /** Every market, by instrument id. */
-    List<Market> all() {
+    List<PublishedMarket> all() {
         return books.all();
     }
 
@@ -37,11 +37,11 @@ final class Markets {
     }
 
     /** Returns a market. Throws if neither the state image nor the journal has created it. */
-    Market market(final long instrumentId) {
+    PublishedMarket market(final long instrumentId) {
         return books.book(instrumentId);
     }
 
-    Market add(final long instrumentId, final String symbol) {
+    PublishedMarket add(final long instrumentId, final String symbol) {
         return books.add(instrumentId, symbol);
     }
 
@@ -109,13 +109,13 @@ final class Markets {
         return books.flush();
     }
 
-    private Market create(final long instrumentId, final String symbol) {
-        final Market market = new Market(instrumentId, symbol);
+    private PublishedMarket create(final long instrumentId, final String symbol) {
+        final PublishedMarket market = new PublishedMarket(instrumentId, symbol);
         restoreTradesOf(market);
         return market;
     }
 
-    private void restoreTradesOf(final Market market) {
+    private void restoreTradesOf(final PublishedMarket market) {
         final SavedTrades.SavedMarket saved = savedBySymbol.remove(market.symbol());
         if (saved != null) {
             saved.minutes().forEach(market.window()::restore);
@@ -126,7 +126,7 @@ final class Markets {
     }
 
     private void onTrade(final long time) {
-        final Market market = market(trade.instrumentId());
+        final PublishedMarket market = market(trade.instrumentId());
         final TradeKind kind = trade.kind() == TradeKind.AUCTION ? TradeKind.AUCTION : TradeKind.CONTINUOUS;
         final LastTrade last = new LastTrade(
                 trade.instrumentSequence(),

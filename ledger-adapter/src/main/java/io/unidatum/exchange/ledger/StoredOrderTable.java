@@ -1,7 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 /** The tables that store orders. */
-enum OrderTable {
+enum StoredOrderTable {
     /** All orders in the original layout. */
     ORIGINAL("orders", "orders"),
     /** The same table after the switch, when only its open orders still change. */
@@ -13,7 +13,7 @@ enum OrderTable {
     /** The table's name in {@code partition_plan} and {@code partitions}. */
     final String planName;
 
-    OrderTable(final String sqlName, final String planName) {
+    StoredOrderTable(final String sqlName, final String planName) {
         this.sqlName = sqlName;
         this.planName = planName;
     }
