@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.testing.Repository;
 import io.unidatum.exchange.testing.Slow;
 import java.io.File;
 import java.nio.file.Files;
@@ -269,21 +270,20 @@ class FixFeedsTest {
 
     /** Runs the manual's example once for each API key. An empty key stands for the test account. */
     private void runFirstSession(final String... keys) throws Exception {
-        final String manual = Files.readString(Path.of("../docs/developers/fix-api.md"));
+        final String manual = Files.readString(Repository.file("docs/developers/fix-api.md"));
         final String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> new File(entry).getName().matches("(quickfixj|mina|slf4j-api)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
         // Compile only once, because compiling takes several times as long as the session.
-        final String[] compilation = {
-            "-proc:none", "-cp", libraries, "-d", folder.toString(), "../docs/examples/FirstFix.java"
-        };
+        final String source = Repository.file("docs/examples/FirstFix.java").toString();
+        final String[] compilation = {"-proc:none", "-cp", libraries, "-d", folder.toString(), source};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, compilation))
                 .isZero();
         final String settings = block(manual, "ini")
                 .replaceFirst("SocketConnectPort=\\d+", "SocketConnectPort=" + first.fixPort(FixPurpose.ORDERS))
                 .replace(
                         "edge-gateway/src/main/resources",
-                        Path.of("src/main/resources").toAbsolutePath().toString());
+                        Repository.file("edge-gateway/src/main/resources").toString());
         for (final String key : keys) {
             final Path home = Files.createDirectories(folder.resolve("key" + key));
             Files.writeString(home.resolve("first.cfg"), settings);

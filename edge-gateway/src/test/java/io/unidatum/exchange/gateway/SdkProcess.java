@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * CALL}, and prints {@code ACCOUNT CALL_STARTED yes} once the call is under way, and later {@code ACCOUNT CALL RESULT}.
  */
 final class SdkProcess implements AutoCloseable {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Repository.file("");
     private static final Path BUILT = ROOT.resolve("target/clients");
 
     private final Map<String, CompletableFuture<String>> results = new ConcurrentHashMap<>();

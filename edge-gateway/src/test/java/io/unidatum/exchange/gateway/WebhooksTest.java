@@ -15,6 +15,7 @@ import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Repository;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import io.unidatum.exchange.webhooks.SenderContext;
@@ -334,7 +335,7 @@ class WebhooksTest {
         customer.post(path(webhook) + "/test", null);
         receiver.awaitFields(1, "/type");
         final WebhookReceiver.Message message = receiver.messages.get(0);
-        final String check = Files.readString(Path.of("../docs/developers/webhooks.md"))
+        final String check = Files.readString(Repository.file("docs/developers/webhooks.md"))
                 .split("```python")[1]
                 .split("```")[0];
         final String calls = """
