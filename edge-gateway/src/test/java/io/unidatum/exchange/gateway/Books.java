@@ -6,7 +6,9 @@ import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.ledger.TestPostgres;
 import java.time.Duration;
+import javax.sql.DataSource;
 import org.agrona.CloseHelper;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A PostgreSQL database and the real ledger adapter that writes to it. Tests can stop and restart the adapter. Not
@@ -34,6 +36,12 @@ final class Books implements AutoCloseable {
         this.database = postgres.createLastingDatabase();
         this.exchange = exchange;
         startLedger();
+    }
+
+    static DataSource dataSource(final String url) {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        return source;
     }
 
     void startLedger() {

@@ -18,7 +18,7 @@ class CutOffWebSocketTest {
                 EdgeGateway gateway = exchange.gateway(ctx -> ctx.limits.heartbeatInterval = Duration.ofSeconds(2));
                 WsClient trader = WsClient.connect(gateway.webSocketPort());
                 WsClient spot = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3")) {
-            trader.send(JsonRetryClient.object("'type':'auth','account':'" + ACCOUNT
+            trader.send(RestClient.object("'type':'auth','account':'" + ACCOUNT
                             + "','cancel_on_disconnect':true,'connection_id':'7'"))
                     .next("authenticated");
             subscribe(spot, exchange.createApiKey(ACCOUNT, true, true));
@@ -45,7 +45,7 @@ class CutOffWebSocketTest {
     private static void subscribe(final WsClient spot, final long key) {
         final long timeMs = System.currentTimeMillis();
         final String signature = SpotApiClient.signature(key, "apiKey=" + key + "&timestamp=" + timeMs);
-        spot.send(JsonRetryClient.object("'id':1,'method':'userDataStream.subscribe.signature','params':{'apiKey':'"
+        spot.send(RestClient.object("'id':1,'method':'userDataStream.subscribe.signature','params':{'apiKey':'"
                 + key + "','timestamp':" + timeMs + ",'signature':'" + signature + "'}"));
         assertThat(spot.next().path("status").asInt()).isEqualTo(200);
     }

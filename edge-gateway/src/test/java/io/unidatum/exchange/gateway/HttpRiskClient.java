@@ -21,11 +21,11 @@ record HttpRiskClient(RestClient rest, SpotApiClient spot) implements RiskClient
             case CANCEL_BATCH ->
                 rest.post(
                         "/api/v1/orders/batch",
-                        JsonRetryClient.object("'orders':[{'op':'cancel','client_order_id':'target'}]"));
+                        RestClient.object("'orders':[{'op':'cancel','client_order_id':'target'}]"));
             case MASS_CANCEL -> rest.delete("/api/v1/orders?all=true");
-            case EMPTY_QUOTE -> rest.put("/api/v1/quotes/DEC-USD", JsonRetryClient.object("'bids':[],'asks':[]"));
+            case EMPTY_QUOTE -> rest.put("/api/v1/quotes/DEC-USD", RestClient.object("'bids':[],'asks':[]"));
             case KILL_SWITCH -> rest.post("/api/v1/account/kill-switch", "{}");
-            case TIMER -> rest.post("/api/v1/account/cancel-all-after", JsonRetryClient.object("'timeout_ms':3600000"));
+            case TIMER -> rest.post("/api/v1/account/cancel-all-after", RestClient.object("'timeout_ms':3600000"));
         };
     }
 

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway;
 
+import static io.unidatum.exchange.gateway.RestClient.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.RetryClient.Attempt;
 import io.unidatum.exchange.gateway.RetryClient.Response;
@@ -89,11 +91,6 @@ record JsonRetryClient(RestClient rest, WsClient socket, Trader trader) implemen
             case WITHDRAWAL -> "'asset':'USD','amount':10,'address':'bank1'";
             default -> throw new IllegalArgumentException(write + " has no body");
         };
-    }
-
-    /** A JSON object, from fields that are written with single quotes. */
-    static String object(final String fields) {
-        return "{" + fields.replace('\'', '"') + "}";
     }
 
     @Override

@@ -124,7 +124,7 @@ class ManualExamplesTest {
         final AccountsContext ctx = new AccountsContext();
         ctx.members = exchange.cluster().members();
         ctx.key = Ed25519Key.generate();
-        ctx.database = PeopleExchange.dataSource(books.postgresUrl());
+        ctx.database = Books.dataSource(books.postgresUrl());
         ctx.port = FreePorts.basePort(1);
         ctx.signUpOpen = true;
         ctx.passwordMemoryKb = 64;

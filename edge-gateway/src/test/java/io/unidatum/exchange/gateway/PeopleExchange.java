@@ -31,7 +31,6 @@ import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import org.apache.commons.codec.binary.Base32;
 import org.junit.jupiter.api.AfterEach;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** An exchange with user accounts, two gateways and a ledger, and helpers for users' HTTP requests. */
 abstract class PeopleExchange {
@@ -53,7 +52,7 @@ abstract class PeopleExchange {
     static void launch() throws IOException {
         exchange = Exchange.launch(1);
         books = new Books(exchange);
-        database = dataSource(books.postgresUrl());
+        database = Books.dataSource(books.postgresUrl());
         accountsKey = Ed25519Key.generate();
         exchange.operate(TestCommands.setPrincipal(accountsKey.publicKey(), Role.ACCOUNTS, true));
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 0, UNIT));
@@ -72,12 +71,6 @@ abstract class PeopleExchange {
             browser.reset();
         }
         execute("DELETE FROM people.support_request WHERE ended_at IS NULL");
-    }
-
-    static DataSource dataSource(final String url) {
-        final PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(url);
-        return source;
     }
 
     /** Starts the browser on first use, so that tests that do not need one can run without it. */

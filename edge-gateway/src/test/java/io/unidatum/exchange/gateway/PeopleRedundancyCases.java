@@ -17,7 +17,7 @@ abstract class PeopleRedundancyCases extends PeopleExchange {
         final Person person = signUp("twice@example.com");
         try (CutLine toDatabase = CutLine.toDatabase(books.postgresUrl());
                 AccountsService second =
-                        launchAccounts(AccountsContext.SHOW, dataSource(toDatabase.reroute(books.postgresUrl())), 0);
+                        launchAccounts(AccountsContext.SHOW, Books.dataSource(toDatabase.reroute(books.postgresUrl())), 0);
                 CutLine toFirst = new CutLine(accounts.port());
                 EdgeGateway both = gateway(ctx -> ctx.neighbours.accounts =
                         List.of("127.0.0.1:" + toFirst.port(), "127.0.0.1:" + second.port()))) {

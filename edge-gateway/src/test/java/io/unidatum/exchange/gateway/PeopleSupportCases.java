@@ -31,7 +31,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     @Test
     void shouldDoWhatSupportIsAskedFor() throws SQLException, InvalidKeyException {
         final SupportRequests support = new SupportRequests(database);
-        final DataSource withoutPeople = dataSource(TestPostgres.shared().url("postgres"));
+        final DataSource withoutPeople = Books.dataSource(TestPostgres.shared().url("postgres"));
         assertThat(new SupportRequests(withoutPeople).list("")).isEmpty();
         final Person max = signUp("max@example.com");
         final Person ned = signUp("ned@example.com");
@@ -171,7 +171,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
         final Person dan = signUp("dan@example.com");
         try (CutLine line = CutLine.toDatabase(books.postgresUrl());
                 EdgeGateway cutOff = gateway(ctx -> ctx.neighbours.postgresUrl = line.reroute(books.postgresUrl()))) {
-            restart(AccountsContext.SHOW, dataSource(line.reroute(books.postgresUrl())));
+            restart(AccountsContext.SHOW, Books.dataSource(line.reroute(books.postgresUrl())));
             line.cut();
 
             final RestClient session = dan.at(cutOff.restPort());

@@ -186,6 +186,11 @@ final class RestClient {
         }
     }
 
+    /** A JSON object, from fields that are written with single quotes. */
+    static String object(final String fields) {
+        return "{" + fields.replace('\'', '"') + "}";
+    }
+
     private static JsonNode json(final String text) throws JsonProcessingException {
         return text.startsWith("{") || text.startsWith("[") ? JSON.readTree(text) : JSON.nullNode();
     }

@@ -253,7 +253,7 @@ class RiskReductionTest {
         final String order = "{'symbol':'DEC/USD','side':'buy','type':'limit','quantity':1,'price':10.001}";
         for (final int size : List.of(64, 8, 1)) {
             final String batch =
-                    JsonRetryClient.object("'orders':[" + String.join(",", Collections.nCopies(size, order)) + "]");
+                    RestClient.object("'orders':[" + String.join(",", Collections.nCopies(size, order)) + "]");
             RestClient.Response response;
             do {
                 response = rest(STRANGER).post("/api/v1/orders/batch", batch);
@@ -279,7 +279,7 @@ class RiskReductionTest {
     private static void fillWindow(final WsClient stranger) {
         await("orders to fill the window").until(() -> pendingCommands() >= WINDOW - 100);
         for (int i = 0; i < WINDOW + 100; i++) {
-            stranger.send(JsonRetryClient.object("'type':'cancel_all','id':" + i + ",'account':" + STRANGER));
+            stranger.send(RestClient.object("'type':'cancel_all','id':" + i + ",'account':" + STRANGER));
         }
         assertThat(stranger.next(message -> message.path("id").asInt() == WINDOW + 99)
                         .toString())
@@ -306,8 +306,8 @@ class RiskReductionTest {
         final String order =
                 "'symbol':'DEC/USD','side':'buy','type':'limit','quantity':1,'price':9,'client_order_id':'target'";
         final RestClient.Response response = each.command == Command.EMPTY_QUOTE
-                ? rest(each.account).put("/api/v1/quotes/DEC-USD", JsonRetryClient.object("'bids':[[9,1]],'asks':[]"))
-                : rest(each.account).post("/api/v1/orders", JsonRetryClient.object(order));
+                ? rest(each.account).put("/api/v1/quotes/DEC-USD", RestClient.object("'bids':[[9,1]],'asks':[]"))
+                : rest(each.account).post("/api/v1/orders", RestClient.object(order));
         assertThat(RiskClient.result(response.json())).isEqualTo(RiskClient.ACCEPTED);
     }
 

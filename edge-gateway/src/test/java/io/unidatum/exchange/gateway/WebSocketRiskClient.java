@@ -44,7 +44,7 @@ record WebSocketRiskClient(WsClient socket, long account, long apiKey) implement
     }
 
     private void sendNative(final int id, final String fields) {
-        socket.send(JsonRetryClient.object(fields + ",'id':" + id + ",'account':" + account));
+        socket.send(RestClient.object(fields + ",'id':" + id + ",'account':" + account));
     }
 
     /** The id is part of the signed text, since two requests with one signature would count as one. */
