@@ -3,7 +3,7 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class EveryOperationTest {
 
         assertThat(new EveryOperation(exchange).ask(tradeId)).isEmpty();
         // Wait for the withdrawal to end, so that its ledger entries do not appear during the next test class.
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         Await.until(
                 "the withdrawal has ended",
                 SOON,

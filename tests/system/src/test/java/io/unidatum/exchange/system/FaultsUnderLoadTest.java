@@ -3,7 +3,7 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.DrillSession;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.AdapterPause;
 import io.unidatum.exchange.drills.fault.Kill;
@@ -87,7 +87,7 @@ class FaultsUnderLoadTest {
                     .isGreaterThan(MIN_ORDERS);
             assertThat(funds.deposits()).as(funds.summary()).hasSizeGreaterThan(MIN_FUNDS);
             assertThat(funds.withdrawals()).as(funds.summary()).hasSizeGreaterThan(MIN_FUNDS);
-            assertThat(new Database(exchange).number("SELECT count(*) FROM state_hashes"))
+            assertThat(new LedgerQueries(exchange).number("SELECT count(*) FROM state_hashes"))
                     .isPositive();
         }
     }

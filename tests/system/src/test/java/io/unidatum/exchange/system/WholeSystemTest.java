@@ -10,7 +10,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.judge.ChainJudge;
@@ -88,7 +88,7 @@ class WholeSystemTest {
                     .isEqualTo("|100x6 ");
 
             tradeSequence = Long.parseLong(buy.text("sequence"));
-            final Database database = new Database(exchange);
+            final LedgerQueries database = new LedgerQueries(exchange);
             database.awaitSequence(tradeSequence, Duration.ofSeconds(90));
             assertThat(database.number("SELECT count(*) FROM trades WHERE trade_id = " + tradeId))
                     .isEqualTo(1);
@@ -134,7 +134,7 @@ class WholeSystemTest {
     @Needs(Tool.ANVIL)
     void shouldCreditAndPayEtherAndTokensThroughTheVault() throws Exception {
         final EthereumDevnet node = exchange.ethereum().orElseThrow();
-        final long sequence = new Database(exchange).sequence();
+        final long sequence = new LedgerQueries(exchange).sequence();
         final ChainLoad load = new ChainLoad(exchange, node, 2);
         load.call();
         Await.until("the chain has the deposits", SOON, () -> load.onChain().size() == 2);
@@ -168,7 +168,7 @@ class WholeSystemTest {
         assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
 
         awaitSettled(Long.parseLong(buy.text("sequence")));
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         assertThat(database.pairs("SELECT account_id || ' ' || kind, sum(amount)::float FROM ledger_entries_decimal"
                         + " WHERE asset = 'DEC' AND sequence >= " + transfer.text("transfer_id") + " GROUP BY 1"))
                 .isEqualTo(Map.of(

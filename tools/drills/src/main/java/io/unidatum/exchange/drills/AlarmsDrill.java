@@ -54,7 +54,7 @@ final class AlarmsDrill {
             final int factor,
             final DrillTargets targets,
             final Path folder,
-            final Console console)
+            final DrillConsole console)
             throws IOException {
         final RunningExchange exchange = targets.exchange();
         try (PrometheusServer prometheus = new PrometheusServer(
@@ -133,7 +133,7 @@ final class AlarmsDrill {
             final List<List<AlarmCase>> groups,
             final AlarmWatch watch,
             final AlarmTestExchange target,
-            final Console console) {
+            final DrillConsole console) {
         final Verdict verdict = new Verdict();
         // Prerequisites are checked first, because a server that a failed case left down would look like a missing one.
         final List<List<AlarmCase>> possible = groups.stream()

@@ -9,7 +9,7 @@ import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.PassingErrors;
 import io.unidatum.exchange.anvil.Quirk;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
@@ -60,19 +60,19 @@ final class ChainsDrill implements AutoCloseable {
     private final RunningExchange exchange;
     private final EthereumDevnet node;
     private final List<FaultyNode> nodes;
-    private final Database database;
+    private final LedgerQueries database;
     private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
     private final CustodyFaults processes;
     private final Random random;
-    private final Console console;
+    private final DrillConsole console;
 
-    private ChainsDrill(final DrillTargets targets, final EthereumDevnet node, final Console console)
+    private ChainsDrill(final DrillTargets targets, final EthereumDevnet node, final DrillConsole console)
             throws IOException {
         this.targets = targets;
         exchange = targets.exchange();
         this.node = node;
         nodes = List.of(new FaultyNode(node), new FaultyNode(node));
-        database = new Database(exchange);
+        database = new LedgerQueries(exchange);
         processes = new CustodyFaults(exchange, console);
         random = new Random(targets.seed());
         this.console = console;

@@ -82,7 +82,7 @@ final class ChainsParts {
     private static boolean lacksAnvil(final String name) {
         final boolean isMissing = EthereumDevnet.program(null).isEmpty();
         if (isMissing) {
-            new Console(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
+            new DrillConsole(name).line("skipped: there is no anvil: npm install -g " + EthereumDevnet.PACKAGE);
         }
         return isMissing;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** Restarts and takeovers of the processes that move money on chains. Each method returns once the process is back. */
-record CustodyFaults(RunningExchange exchange, Console console) {
+record CustodyFaults(RunningExchange exchange, DrillConsole console) {
     private static final String VAULT = "vault";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

@@ -15,7 +15,7 @@ final class DrillRun {
     /** A drill's actions on a running exchange. Returns true if all checks passed. */
     @FunctionalInterface
     interface Play {
-        boolean run(DrillTargets targets, Path folder, Console console) throws Exception;
+        boolean run(DrillTargets targets, Path folder, DrillConsole console) throws Exception;
     }
 
     /** A drill's actions under the standard load, whose history is verified afterwards. */
@@ -67,7 +67,7 @@ final class DrillRun {
 
     /** Runs the drill and returns its exit code. */
     int play(final Play play) throws Exception {
-        final Console console = new Console(name);
+        final DrillConsole console = new DrillConsole(name);
         final Optional<String> unavailableReason = equipment.unavailableReason(console);
         if (unavailableReason.isPresent()) {
             console.line("skipped: " + unavailableReason.get());
@@ -88,7 +88,7 @@ final class DrillRun {
         }
     }
 
-    private boolean play(final Play play, final long seed, final Path folder, final Console console) throws Exception {
+    private boolean play(final Play play, final long seed, final Path folder, final DrillConsole console) throws Exception {
         try (RunningExchange exchange = new RunningExchange(
                 launcher == null ? DrillSettings.launcher() : launcher, folder.resolve("data"), settings)) {
             running = exchange;

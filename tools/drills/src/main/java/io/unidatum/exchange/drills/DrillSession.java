@@ -54,7 +54,7 @@ public final class DrillSession implements AutoCloseable {
     private static final long MAX_WARM_UP_S = 15;
 
     private final RunningExchange exchange;
-    private final Console console;
+    private final DrillConsole console;
     private final RacingLoad load;
     private final Makers makers;
     private final FullLoad fullLoad;
@@ -71,7 +71,7 @@ public final class DrillSession implements AutoCloseable {
     private boolean judgesCustody;
 
     /** Starts the load on the exchange. */
-    DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final Console console)
+    DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final DrillConsole console)
             throws IOException {
         this.exchange = exchange;
         this.folder = folder;
@@ -91,7 +91,7 @@ public final class DrillSession implements AutoCloseable {
     /** Starts the load on the exchange, and reports progress on standard output. */
     public static DrillSession begin(final RunningExchange exchange, final LoadSettings settings, final Path folder)
             throws IOException {
-        return new DrillSession(exchange, settings, folder, new Console("session"));
+        return new DrillSession(exchange, settings, folder, new DrillConsole("session"));
     }
 
     /** Injects a fault, heals it after the given duration, and waits until the exchange is healthy. */

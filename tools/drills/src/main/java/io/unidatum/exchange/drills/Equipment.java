@@ -56,7 +56,7 @@ final class Equipment implements AutoCloseable {
     }
 
     /** Drops unsupported optional parts. Returns the reason if a required part is unsupported. */
-    Optional<String> unavailableReason(final Console console) {
+    Optional<String> unavailableReason(final DrillConsole console) {
         for (final Part part : Part.values()) {
             final Optional<String> reason = used.contains(part) ? unavailableReason(part) : Optional.empty();
             if (reason.isPresent() && needed.contains(part)) {

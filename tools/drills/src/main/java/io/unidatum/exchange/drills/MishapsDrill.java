@@ -35,7 +35,7 @@ final class MishapsDrill implements AutoCloseable {
     private static final int RUNS_FOR_A_PAUSE = 3;
 
     private final RunningExchange exchange;
-    private final Console console;
+    private final DrillConsole console;
     private final Random random;
     private final CustodyFaults faults;
     private final Mishaps mishaps = new Mishaps();
@@ -44,7 +44,7 @@ final class MishapsDrill implements AutoCloseable {
     private final Verdict verdict = new Verdict();
     private List<MishapRun> runs = List.of();
 
-    MishapsDrill(final DrillTargets targets, final Console console) {
+    MishapsDrill(final DrillTargets targets, final DrillConsole console) {
         exchange = targets.exchange();
         this.console = console;
         random = targets.random();

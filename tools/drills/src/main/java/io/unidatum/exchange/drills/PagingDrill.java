@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.CandleWitness;
 import io.unidatum.exchange.drills.judge.TradeRecord;
@@ -53,7 +53,7 @@ final class PagingDrill {
             final TradePager pager,
             final CompletableFuture<Void> read,
             final long trades,
-            final Console console) {
+            final DrillConsole console) {
         for (int kill = 1; kill <= KILLS; kill++) {
             final long goal = trades * kill / (KILLS + 1);
             Await.until(goal + " trades are read", TIMEOUT, () -> read.isDone() || pager.read() >= goal);
@@ -66,10 +66,10 @@ final class PagingDrill {
     }
 
     private static boolean judge(
-            final RunningExchange exchange, final CandleWitness witness, final TradePager pager, final Console console)
+            final RunningExchange exchange, final CandleWitness witness, final TradePager pager, final DrillConsole console)
             throws IOException, SQLException {
         final long instrument =
-                new Database(exchange).number("SELECT instrument_id FROM instruments WHERE symbol = 'DEC/USD'");
+                new LedgerQueries(exchange).number("SELECT instrument_id FROM instruments WHERE symbol = 'DEC/USD'");
         final TradeRecord record = TradeRecord.read(
                 exchange,
                 instrument,

@@ -30,7 +30,7 @@ final class ReleaseDrill {
     static int run(final String name) throws IOException, InterruptedException {
         final List<ReleasePart> all = parts(System.getenv().getOrDefault("FROM", ""));
         final List<ReleasePart> chosen = select(all, System.getenv().getOrDefault("PARTS", ""));
-        final Console console = new Console(name);
+        final DrillConsole console = new DrillConsole(name);
         // The folder is not closed, because the logs must outlive the run.
         final boolean hasPassed = runParts(chosen, DrillSettings.launcher(), DrillFolder.create(name), console);
         if (chosen.size() < all.size()) {
@@ -80,7 +80,7 @@ final class ReleaseDrill {
 
     /** Runs every part, even after a failure, and returns whether all passed. */
     static boolean runParts(
-            final List<ReleasePart> parts, final Path launcher, final DrillFolder folder, final Console console)
+            final List<ReleasePart> parts, final Path launcher, final DrillFolder folder, final DrillConsole console)
             throws InterruptedException {
         final List<PartResult> results = new ArrayList<>();
         for (final ReleasePart part : parts) {
@@ -95,7 +95,7 @@ final class ReleaseDrill {
         return report(results, folder.path(), console);
     }
 
-    private static void erase(final Path data, final Console console) {
+    private static void erase(final Path data, final DrillConsole console) {
         try {
             if (Files.exists(data)) {
                 DrillFolder.erase(data);
@@ -105,7 +105,7 @@ final class ReleaseDrill {
         }
     }
 
-    private static boolean report(final List<PartResult> results, final Path folder, final Console console) {
+    private static boolean report(final List<PartResult> results, final Path folder, final DrillConsole console) {
         final List<PartResult> failed =
                 results.stream().filter(result -> !result.hasPassed()).toList();
         console.plain("\n" + PartResult.HEADER);

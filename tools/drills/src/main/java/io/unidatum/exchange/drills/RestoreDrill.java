@@ -40,7 +40,7 @@ final class RestoreDrill {
             final DrillTargets targets,
             final DrillBackups backups,
             final Path folder,
-            final Console console)
+            final DrillConsole console)
             throws Exception {
         final TotalLoss loss = new TotalLoss(targets.exchange(), backups, folder, console);
         final int rate = loss.loadAndDestroy(DrillSettings.load("before", targets.seed()));

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ImpatientTrader;
@@ -60,7 +60,7 @@ final class RetriesDrill {
     }
 
     private static int killLeaders(
-            final RunningExchange exchange, final List<Future<Map<String, String>>> results, final Console console)
+            final RunningExchange exchange, final List<Future<Map<String, String>>> results, final DrillConsole console)
             throws InterruptedException {
         int kills = 0;
         while (!results.stream().allMatch(Future::isDone)) {
@@ -81,9 +81,9 @@ final class RetriesDrill {
             final Map<String, String> acknowledged,
             final long requests,
             final int kills,
-            final Console console)
+            final DrillConsole console)
             throws SQLException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         Await.until(
                 "a node reports its sequence",
                 HEALED,

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.SecondSite;
 import io.unidatum.exchange.drills.fault.Kill;
@@ -54,7 +54,7 @@ final class SiteDrill implements AutoCloseable {
     private final Map<String, Long> figures = new LinkedHashMap<>();
     private RunningExchange first;
     private SecondSite site;
-    private Console console;
+    private DrillConsole console;
     private FundsLoad funds;
     private ChainLoad payments;
     private List<String> notGrantingAfterCheck;
@@ -90,7 +90,7 @@ final class SiteDrill implements AutoCloseable {
     private boolean play(final String name, final long seed, final Path folder) throws Exception {
         site.start();
         console.line("the second site follows");
-        final long firstSequence = new Database(first).sequence();
+        final long firstSequence = new LedgerQueries(first).sequence();
         final List<Operation> before = loadAndLose(seed, folder.resolve("history-before.jsonl"));
 
         final RunningExchange second = site.exchange();
@@ -248,7 +248,7 @@ final class SiteDrill implements AutoCloseable {
         LostTimeJudge.judge(
                         before,
                         JournalDump.read(site.exchange(), sequence),
-                        isCutOff ? new Database(first).sequence() : sequence,
+                        isCutOff ? new LedgerQueries(first).sequence() : sequence,
                         output,
                         verdict)
                 .figures()
@@ -271,7 +271,7 @@ final class SiteDrill implements AutoCloseable {
                 .mapToLong(operation -> operation.response().order().orderId())
                 .max()
                 .orElseThrow();
-        final long reused = new Database(site.exchange())
+        final long reused = new LedgerQueries(site.exchange())
                 .number("SELECT count(*) FROM orders WHERE order_id <= " + lastId + " AND accepted_sequence > "
                         + sequence);
         verdict.check("no new order has the id of an earlier one", reused == 0, reused + " have");

@@ -17,7 +17,7 @@ final class Summary {
     private Summary() {}
 
     /** Prints the results, writes the report and returns true if there were no violations. */
-    static boolean print(final String name, final DrillSession session, final Console console) throws IOException {
+    static boolean print(final String name, final DrillSession session, final DrillConsole console) throws IOException {
         final Verdict verdict = session.verdict();
         final List<Long> backMs =
                 session.rounds().stream().map(Round::serviceBackMs).sorted().toList();

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
 import io.unidatum.exchange.drills.exchange.DatabaseBackup;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.history.HistoryFile;
@@ -32,7 +32,7 @@ final class TotalLoss {
     private static final String PREVIOUS_LEDGER = "exchange_before_restore";
     private final RunningExchange exchange;
     private final Path folder;
-    private final Console console;
+    private final DrillConsole console;
     private final Kill nodes;
     private final Kill readers;
     private final Path history;
@@ -43,7 +43,7 @@ final class TotalLoss {
     private long stored;
     private String list;
 
-    TotalLoss(final RunningExchange exchange, final DrillBackups backups, final Path folder, final Console console) {
+    TotalLoss(final RunningExchange exchange, final DrillBackups backups, final Path folder, final DrillConsole console) {
         this.backups = backups;
         this.exchange = exchange;
         this.folder = folder;
@@ -93,7 +93,7 @@ final class TotalLoss {
         final long sequence = exchange.nodeHealth(0).path("restoredSequence").asLong();
         console.line("the nodes run again, up to sequence " + sequence);
         restored = JournalDump.read(exchange, sequence);
-        stored = new Database(exchange).sequence();
+        stored = new LedgerQueries(exchange).sequence();
         list = exchange.run(
                 1,
                 "restore",
@@ -110,7 +110,7 @@ final class TotalLoss {
             exchange.processes().release(reader);
         }
         exchange.start();
-        new Database(exchange).execute("CREATE DATABASE " + PREVIOUS_LEDGER);
+        new LedgerQueries(exchange).execute("CREATE DATABASE " + PREVIOUS_LEDGER);
         try (Connection connection = exchange.database(PREVIOUS_LEDGER)) {
             Sql.execute(connection, Files.readString(ledger));
         }

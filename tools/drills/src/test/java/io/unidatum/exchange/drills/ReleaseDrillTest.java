@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReleaseDrillTest {
-    private final Console console = new Console("release");
+    private final DrillConsole console = new DrillConsole("release");
     private Path folder;
     private Path launcher;
 

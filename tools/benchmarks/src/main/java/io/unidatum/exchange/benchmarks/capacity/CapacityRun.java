@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -142,7 +142,7 @@ final class CapacityRun {
                     count,
                     observer.usage(member).orders());
         }
-        results.expect("PostgreSQL has the open orders " + when, count, new Database(exchange).number(OPEN_ORDERS));
+        results.expect("PostgreSQL has the open orders " + when, count, new LedgerQueries(exchange).number(OPEN_ORDERS));
     }
 
     private void undisturbed(final String name, final Results.Step step) throws Exception {

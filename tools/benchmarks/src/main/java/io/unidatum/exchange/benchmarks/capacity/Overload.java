@@ -2,7 +2,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.protocol.Capacity;
@@ -87,7 +87,7 @@ record Overload(
     private void pushBalances() {
         // The deposit ids are new, so mark them as checked against the ledger up to its current sequence. This allows
         // the cluster to evict older ids.
-        final long checked = new Database(exchange).sequence();
+        final long checked = new LedgerQueries(exchange).sequence();
         operator.apply(room(Resource.BALANCES) + EXCESS, (command, i) -> Population.deposit(
                         command, population.customer(i), Population.SPARE)
                 .checkedSequence(checked));

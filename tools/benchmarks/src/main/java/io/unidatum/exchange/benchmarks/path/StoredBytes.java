@@ -1,7 +1,7 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.sql.SQLException;
 
@@ -14,7 +14,7 @@ import java.sql.SQLException;
  */
 record StoredBytes(long postgres, long wal, long node) {
     static StoredBytes read(final RunningExchange exchange) throws SQLException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final JsonNode health =
                 exchange.nodeHealth(exchange.cluster().leaderNow().orElse(0));
         return new StoredBytes(

@@ -89,9 +89,9 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
             try (LedgerDatabase database = LedgerDatabase.connect(postgres, data);
                     MarketStream stream = MarketStream.connect(host, gateway.ctx.webSocketPort, books::onMessage)) {
                 TestTraders.cancelAll(rest, accounts, null);
-                final List<Instrument> instruments = instruments(rest);
+                final List<DemoInstrument> instruments = instruments(rest);
                 final List<String> symbols =
-                        instruments.stream().map(Instrument::symbol).toList();
+                        instruments.stream().map(DemoInstrument::symbol).toList();
                 stream.subscribe("orderbook", symbols, BookCheck.DEPTH);
                 stream.subscribe("trades", symbols, 1);
                 warmUp(rest);
@@ -103,7 +103,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
                 final String run =
                         "demo" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
                 final OrderFlow flow = new OrderFlow(instruments, accounts, run, random);
-                final long elapsedNs = new Market(rest, flow, record, random, out).play(orders, seconds);
+                final long elapsedNs = new MarketSimulation(rest, flow, record, random, out).play(orders, seconds);
 
                 final List<CheckResult> checks = new ArrayList<>();
                 checks.add(books.run(rest, stream, symbols));
@@ -130,13 +130,13 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
         CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)).join();
     }
 
-    private static List<Instrument> instruments(final RestClient rest) {
-        final List<Instrument> instruments = new ArrayList<>();
+    private static List<DemoInstrument> instruments(final RestClient rest) {
+        final List<DemoInstrument> instruments = new ArrayList<>();
         for (final JsonNode json : rest.get("/api/v1/market/symbols", 0).path("symbols")) {
             final String path = RestRequest.pathOf(json.path("symbol").asText());
             final JsonNode ticker = rest.call(RestRequest.get("/api/v1/market/" + path + "/ticker", 0))
                     .body();
-            instruments.add(Instrument.of(json, ticker));
+            instruments.add(DemoInstrument.of(json, ticker));
         }
         if (instruments.isEmpty()) {
             throw new UserError("the exchange has no instruments: create some with 'exchange admin'");

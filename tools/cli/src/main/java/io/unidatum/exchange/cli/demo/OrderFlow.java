@@ -29,25 +29,25 @@ final class OrderFlow {
     private static final String PAIRS = "/api/v1/orders/oco";
     private static final String STOP_LEG = "-stop";
 
-    private final List<Instrument> instruments;
+    private final List<DemoInstrument> instruments;
     private final long[] prices;
     private final long[] accounts;
     private final Random random;
     private final String run;
     private long count;
 
-    OrderFlow(final List<Instrument> instruments, final long[] accounts, final String run, final Random random) {
+    OrderFlow(final List<DemoInstrument> instruments, final long[] accounts, final String run, final Random random) {
         this.instruments = instruments;
         this.accounts = accounts;
         this.run = run;
         this.random = random;
-        prices = instruments.stream().mapToLong(Instrument::price).toArray();
+        prices = instruments.stream().mapToLong(DemoInstrument::price).toArray();
     }
 
     /** The next order, or pair of orders; its idempotency key is its client order id. */
     RestRequest next() {
         final int index = (int) (count % instruments.size());
-        final Instrument instrument = instruments.get(index);
+        final DemoInstrument instrument = instruments.get(index);
         walk(index, instrument);
         final boolean buy = random.nextBoolean();
         final long lots = 1 + random.nextLong(instrument.maxLots());
@@ -80,7 +80,7 @@ final class OrderFlow {
     }
 
     private void resting(
-            final ObjectNode body, final int index, final Instrument instrument, final boolean buy, final long lots) {
+            final ObjectNode body, final int index, final DemoInstrument instrument, final boolean buy, final long lots) {
         body.put("type", "limit");
         final int kind = random.nextInt(100);
         final boolean postOnly = kind < POST_ONLY_PERCENT;
@@ -94,7 +94,7 @@ final class OrderFlow {
     }
 
     /** Builds a stop order near the market. Half of them have a limit a few steps beyond the trigger price. */
-    private void stop(final ObjectNode body, final int index, final Instrument instrument, final boolean buy) {
+    private void stop(final ObjectNode body, final int index, final DemoInstrument instrument, final boolean buy) {
         final int steps = 1 + random.nextInt(DEPTH);
         body.put("stop_price", price(index, instrument, buy, steps));
         if (random.nextBoolean()) {
@@ -105,13 +105,13 @@ final class OrderFlow {
         }
     }
 
-    private void walk(final int index, final Instrument instrument) {
+    private void walk(final int index, final DemoInstrument instrument) {
         final long lowest = instrument.price() / 2;
         prices[index] = Math.max(lowest, prices[index] + (random.nextInt(3) - 1) * instrument.step());
     }
 
     /** Returns the reference price moved by {@code steps} towards the opposite side. */
-    private String price(final int index, final Instrument instrument, final boolean buy, final int steps) {
+    private String price(final int index, final DemoInstrument instrument, final boolean buy, final int steps) {
         return Decimal8.format(prices[index] + (buy ? steps : -steps) * instrument.step());
     }
 }

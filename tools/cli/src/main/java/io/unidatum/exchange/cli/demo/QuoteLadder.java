@@ -28,7 +28,7 @@ final class QuoteLadder {
     private static final int TAKER_REACH_STEPS = 3;
 
     private final TreeMap<Long, Long> quantities = new TreeMap<>();
-    private final Instrument instrument;
+    private final DemoInstrument instrument;
     private final long minQuantity;
     private final long maxQuantity;
     private final long initialMid;
@@ -38,7 +38,7 @@ final class QuoteLadder {
     /** Starts at the market's last price, given the exchange's symbol and ticker responses. */
     QuoteLadder(final JsonNode market, final JsonNode ticker, final Random random) {
         this.random = random;
-        instrument = Instrument.of(market, ticker);
+        instrument = DemoInstrument.of(market, ticker);
         minQuantity = Decimal8.parse(market.path("min_quantity").asText());
         maxQuantity = Decimal8.parse(market.path("max_quantity").asText());
         initialMid = instrument.price() / instrument.step();

@@ -38,7 +38,7 @@ public final class DownCommand extends DataCommand implements UsesRunningSetting
             launcher.handle().ifPresent(ProcessHandle::destroy);
             awaitEnd(launcher);
         }
-        final Console console = new Console(out);
+        final RunConsole console = new RunConsole(out);
         new Leftovers(pids, console::line).end(Duration.ofSeconds(run.stopTimeoutSeconds));
         if (launcher == null) {
             RunningSettings.delete(folder);

@@ -52,7 +52,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Console console = new Console(out());
+        final RunConsole console = new RunConsole(out());
         final DataFolder folder = new DataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
         folder.create();
@@ -105,7 +105,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         return 1;
     }
 
-    private SimulatedTraders simulatedTraders(final LocalExchange exchange, final Console console) {
+    private SimulatedTraders simulatedTraders(final LocalExchange exchange, final RunConsole console) {
         final int firstPort = options.gateway.ctx.restPort;
         final List<Integer> ports = IntStream.range(firstPort, firstPort + options.copies.gateways)
                 .boxed()
@@ -122,7 +122,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
     }
 
     private void stop(
-            final Console console, final SimulatedTraders traders, final Supervisor supervisor, final PidFile pids) {
+            final RunConsole console, final SimulatedTraders traders, final Supervisor supervisor, final PidFile pids) {
         console.line("");
         console.line("Stopping the exchange");
         traders.close();

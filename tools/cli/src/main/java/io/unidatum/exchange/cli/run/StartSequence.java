@@ -40,7 +40,7 @@ final class StartSequence {
     private final LocalExchange exchange;
     private final DataFolder folder;
     private final Supervisor supervisor;
-    private final Console console;
+    private final RunConsole console;
     private final long beginNs = System.nanoTime();
     private final StartDeadline deadline;
 
@@ -49,7 +49,7 @@ final class StartSequence {
             final LocalExchange exchange,
             final DataFolder folder,
             final Supervisor supervisor,
-            final Console console) {
+            final RunConsole console) {
         this.options = options;
         this.exchange = exchange;
         this.folder = folder;

@@ -20,7 +20,7 @@ final class Welcome {
         this.folder = folder;
     }
 
-    void print(final Console console, final double seconds) {
+    void print(final RunConsole console, final double seconds) {
         final List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add(String.format("The exchange is ready (%.1f s).", seconds));

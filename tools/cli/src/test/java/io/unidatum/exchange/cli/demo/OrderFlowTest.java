@@ -21,7 +21,7 @@ class OrderFlowTest {
 
     @Test
     void ordersAreOnTickAndLotAndComeFromEveryAccountInEverySymbol() throws IOException {
-        final List<Instrument> instruments = List.of(
+        final List<DemoInstrument> instruments = List.of(
                 instrument("DEC/USD", "0.01", "0.01", null),
                 instrument("DEC/BTC", "0.000001", "1", "0.0017"),
                 instrument("NEW/USD", "0.5", "10", null));
@@ -90,9 +90,9 @@ class OrderFlowTest {
         assertThat(instrument("DEC/USD", "0.01", "0.01", null).price()).isEqualTo(100 * Decimal8.ONE);
     }
 
-    private static Instrument instrument(final String symbol, final String tick, final String lot, final String last)
+    private static DemoInstrument instrument(final String symbol, final String tick, final String lot, final String last)
             throws IOException {
-        return Instrument.of(
+        return DemoInstrument.of(
                 MAPPER.createObjectNode()
                         .put("symbol", symbol)
                         .put("tick_size", tick)

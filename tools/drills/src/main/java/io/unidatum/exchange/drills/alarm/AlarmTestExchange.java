@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.fault.Commands;
+import io.unidatum.exchange.drills.fault.ExternalCommands;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.SlowDisks;
@@ -82,10 +82,10 @@ public final class AlarmTestExchange implements AutoCloseable {
             case SLOW_DISKS -> slowDisks != null;
             case ETHEREUM -> exchange.ethereum().isPresent();
             case BACKUPS -> LedgerCases.canDump(exchange);
-            case HAPROXY -> Commands.tryToRun("haproxy -v") && Commands.tryToRun("openssl version");
-            case NODE_EXPORTER -> Commands.tryToRun("prometheus-node-exporter --version");
-            case BLACKBOX_EXPORTER -> Commands.tryToRun("prometheus-blackbox-exporter --version");
-            case ETCD -> Commands.tryToRun("etcd --version");
+            case HAPROXY -> ExternalCommands.tryToRun("haproxy -v") && ExternalCommands.tryToRun("openssl version");
+            case NODE_EXPORTER -> ExternalCommands.tryToRun("prometheus-node-exporter --version");
+            case BLACKBOX_EXPORTER -> ExternalCommands.tryToRun("prometheus-blackbox-exporter --version");
+            case ETCD -> ExternalCommands.tryToRun("etcd --version");
         };
     }
 

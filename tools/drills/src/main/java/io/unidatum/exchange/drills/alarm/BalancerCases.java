@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.exchange.FreePorts;
-import io.unidatum.exchange.drills.fault.Commands;
+import io.unidatum.exchange.drills.fault.ExternalCommands;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -132,7 +132,7 @@ final class BalancerCases {
     }
 
     private void issueCertificate(final int days) {
-        Commands.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=localhost"
+        ExternalCommands.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=localhost"
                 + " -days " + days + " -out " + certificate + " -keyout " + certificate + ".key");
     }
 

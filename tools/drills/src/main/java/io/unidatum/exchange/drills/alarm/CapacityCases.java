@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.alarm;
 
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.fault.Commands;
+import io.unidatum.exchange.drills.fault.ExternalCommands;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;
@@ -66,7 +66,7 @@ final class CapacityCases {
         target.awaitHealthField(exchange::health, "/components/gateway/status", "UP");
         final long pid = exchange.processes().pid(GATEWAY);
         // After a full collection, the reported usage contains no garbage.
-        Commands.run(Path.of(System.getProperty("java.home"), "bin", "jcmd") + " " + pid + " GC.run");
+        ExternalCommands.run(Path.of(System.getProperty("java.home"), "bin", "jcmd") + " " + pid + " GC.run");
         final long liveBytes = exchange.health()
                 .requiredAt("/components/gateway/heap/liveBytes")
                 .asLong();

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.LockedTable;
 import java.io.IOException;
@@ -155,7 +155,7 @@ final class LedgerCases {
                     MAJOR.matcher(new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             return major.find()
                     && Long.parseLong(major.group(1))
-                            >= new Database(exchange)
+                            >= new LedgerQueries(exchange)
                                     .number("SELECT current_setting('server_version_num')::bigint / 10000");
         } catch (final IOException | SQLException ex) {
             return false;
@@ -165,6 +165,6 @@ final class LedgerCases {
     private static void endBlockers(final AlarmTestExchange target) {
         // No query is blocked while the adapter pauses between two attempts.
         Await.until(
-                "a connection blocks another", TIMEOUT, () -> new Database(target.exchange()).number(END_BLOCKERS) > 0);
+                "a connection blocks another", TIMEOUT, () -> new LedgerQueries(target.exchange()).number(END_BLOCKERS) > 0);
     }
 }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,7 +27,7 @@ final class NetworkCases {
         return AlarmCase.when("a credited deposit's block is dropped", NetworkCases::drop, "NetworkAlarm")
                 .follow(
                         "UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'",
-                        target -> new Database(target.exchange())
+                        target -> new LedgerQueries(target.exchange())
                                 .execute("UPDATE network_deposits SET state = 'written_off' WHERE state = 'lost'"))
                 .needs(AlarmTestExchange.Need.ETHEREUM);
     }

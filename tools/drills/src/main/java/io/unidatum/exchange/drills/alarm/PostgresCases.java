@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +88,6 @@ final class PostgresCases {
     }
 
     private static void execute(final AlarmTestExchange target, final String sql) throws SQLException {
-        new Database(target.exchange()).execute(sql);
+        new LedgerQueries(target.exchange()).execute(sql);
     }
 }

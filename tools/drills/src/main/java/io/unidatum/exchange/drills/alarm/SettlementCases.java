@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.sql.SQLException;
 import java.util.List;
@@ -42,7 +42,7 @@ final class SettlementCases {
                         "SettlementStopped")
                 .follow(
                         "UPDATE settlement_control SET resume = 'NEW_CHAIN'",
-                        target -> new Database(target.exchange())
+                        target -> new LedgerQueries(target.exchange())
                                 .execute("UPDATE settlement_control SET resume = 'NEW_CHAIN'"),
                         "CustodyShortage",
                         "ReconciliationDifference",
@@ -65,7 +65,7 @@ final class SettlementCases {
 
     private static void resumeWithdrawals(final AlarmTestExchange target) throws SQLException {
         final RunningExchange exchange = target.exchange();
-        final String item = new Database(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
+        final String item = new LedgerQueries(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
         for (final String operator : List.of("ann", "ben")) {
             exchange.run(Map.of("SUDO_USER", operator), 0, "admin", "held", "release", item, "--reason", "funded");
         }

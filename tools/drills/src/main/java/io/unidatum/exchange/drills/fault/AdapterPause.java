@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
@@ -21,7 +21,7 @@ public final class AdapterPause implements Fault {
 
     private final RunningExchange exchange;
     private final Processes processes;
-    private final Database database;
+    private final LedgerQueries database;
     private final WriterAudit notes;
     private int victim;
     private long pid;
@@ -31,7 +31,7 @@ public final class AdapterPause implements Fault {
     public AdapterPause(final RunningExchange exchange) {
         this.exchange = exchange;
         this.processes = exchange.processes();
-        this.database = new Database(exchange);
+        this.database = new LedgerQueries(exchange);
         this.notes = new WriterAudit(database);
     }
 

@@ -29,7 +29,7 @@ public final class DiskImage implements AutoCloseable {
     public static DiskImage mount(final Path folder, final int megabytes) {
         final DiskImage disk = new DiskImage(folder);
         format(folder, megabytes);
-        Commands.run("mount -o loop " + disk.image + " " + folder);
+        ExternalCommands.run("mount -o loop " + disk.image + " " + folder);
         return disk;
     }
 
@@ -45,7 +45,7 @@ public final class DiskImage implements AutoCloseable {
                 file.setLength(megabytes * MEGABYTE);
             }
         });
-        Commands.run("mkfs.ext4 -q -F -m 0 " + imageOf(folder));
+        ExternalCommands.run("mkfs.ext4 -q -F -m 0 " + imageOf(folder));
     }
 
     /** Returns the reason that disk images are unsupported, or empty if they work. */
@@ -66,12 +66,12 @@ public final class DiskImage implements AutoCloseable {
 
     /** Freezes the file system, so that all writes block. */
     static void stop(final Path folder) {
-        Commands.run("fsfreeze -f " + folder);
+        ExternalCommands.run("fsfreeze -f " + folder);
     }
 
     /** Thaws the file system, so that blocked writes proceed. */
     static void thaw(final Path folder) {
-        Commands.run("fsfreeze -u " + folder);
+        ExternalCommands.run("fsfreeze -u " + folder);
     }
 
     /** Fills the disk until only {@code megabytes} are free, and returns the filler file. */
@@ -80,7 +80,7 @@ public final class DiskImage implements AutoCloseable {
         Unchecked.run(() -> {
             final long bytes = Files.getFileStore(folder).getUsableSpace() - megabytes * MEGABYTE;
             if (bytes > 0) {
-                Commands.run("fallocate -l " + bytes + " " + filler);
+                ExternalCommands.run("fallocate -l " + bytes + " " + filler);
             }
         });
         return filler;
@@ -89,8 +89,8 @@ public final class DiskImage implements AutoCloseable {
     @Override
     public void close() {
         // Thaw first: a process blocked on a frozen disk cannot be killed.
-        Commands.tryToRun("fsfreeze -u " + folder);
-        Commands.tryToRun("umount -l " + folder);
+        ExternalCommands.tryToRun("fsfreeze -u " + folder);
+        ExternalCommands.tryToRun("umount -l " + folder);
         Unchecked.run(() -> Files.deleteIfExists(image));
     }
 }

@@ -49,6 +49,6 @@ public final class FewFiles implements Fault {
     }
 
     private void limit(final String files) {
-        Commands.run("prlimit --pid " + pid + " --nofile=" + files + ":");
+        ExternalCommands.run("prlimit --pid " + pid + " --nofile=" + files + ":");
     }
 }

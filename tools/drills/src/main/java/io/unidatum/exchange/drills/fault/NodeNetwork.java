@@ -126,31 +126,31 @@ public final class NodeNetwork implements AutoCloseable {
 
     @Override
     public void close() {
-        Commands.tryToRun("ip link del " + name + "own");
+        ExternalCommands.tryToRun("ip link del " + name + "own");
         for (int member = 0; member < RunningExchange.NODES.size(); member++) {
-            Commands.tryToRun("ip netns del " + namespace(member));
+            ExternalCommands.tryToRun("ip netns del " + namespace(member));
         }
-        Commands.tryToRun("ip netns del " + name + "-s");
+        ExternalCommands.tryToRun("ip netns del " + name + "-s");
     }
 
     private void make() {
         final String bridge = name + "-s";
-        Commands.run("ip netns add " + bridge);
+        ExternalCommands.run("ip netns add " + bridge);
         within(bridge, "ip link add switch type bridge");
         within(bridge, "ip link set switch up");
         for (int member = 0; member < RunningExchange.NODES.size(); member++) {
-            Commands.run("ip netns add " + namespace(member));
+            ExternalCommands.run("ip netns add " + namespace(member));
             within(bridge, "ip link add " + name + member + " type veth peer name eth netns " + namespace(member));
             within(bridge, "ip link set " + name + member + " master switch up");
             within(namespace(member), "ip addr add " + addressOf(member) + "/24 dev eth");
             within(namespace(member), "ip link set eth up");
             within(namespace(member), "ip link set lo up");
         }
-        Commands.run("ip link add " + name + "own type veth peer name own netns " + bridge);
+        ExternalCommands.run("ip link add " + name + "own type veth peer name own netns " + bridge);
         within(bridge, "ip link set own master switch up");
-        Commands.run("ip addr add " + address(OWN_NUMBER) + "/24 dev " + name + "own");
-        Commands.run("ip addr add " + address(GATEWAY_NUMBER) + "/24 dev " + name + "own");
-        Commands.run("ip link set " + name + "own up");
+        ExternalCommands.run("ip addr add " + address(OWN_NUMBER) + "/24 dev " + name + "own");
+        ExternalCommands.run("ip addr add " + address(GATEWAY_NUMBER) + "/24 dev " + name + "own");
+        ExternalCommands.run("ip link set " + name + "own up");
     }
 
     private void drop(final int from, final String address) {
@@ -162,7 +162,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private static void within(final String namespace, final String words) {
-        Commands.run("ip netns exec " + namespace + " " + words);
+        ExternalCommands.run("ip netns exec " + namespace + " " + words);
     }
 
     private String namespace(final int member) {

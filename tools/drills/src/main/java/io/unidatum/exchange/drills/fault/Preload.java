@@ -23,14 +23,14 @@ record Preload(Path folder, String name, String variable) {
      */
     static Preload build(final Path folder, final String name, final String variable) {
         final Preload built = new Preload(folder, name, variable);
-        Commands.compile(name, built.library(), "-shared -fPIC -ldl");
+        ExternalCommands.compile(name, built.library(), "-shared -fPIC -ldl");
         return built;
     }
 
     /** Returns the reason that the library cannot be built, or empty if it can. */
     static Optional<String> unavailableReason() {
         try {
-            Commands.run("cc --version");
+            ExternalCommands.run("cc --version");
             return Optional.empty();
         } catch (final IllegalStateException ex) {
             return Optional.of(ex.getMessage());

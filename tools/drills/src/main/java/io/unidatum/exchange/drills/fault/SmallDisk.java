@@ -22,7 +22,7 @@ public final class SmallDisk implements AutoCloseable {
      */
     public static SmallDisk mount(final Path folder, final int megabytes) {
         Unchecked.run(() -> Files.createDirectories(folder));
-        Commands.run("mount -t tmpfs -o size=" + megabytes + "m tmpfs " + folder);
+        ExternalCommands.run("mount -t tmpfs -o size=" + megabytes + "m tmpfs " + folder);
         return new SmallDisk(folder);
     }
 
@@ -43,6 +43,6 @@ public final class SmallDisk implements AutoCloseable {
 
     @Override
     public void close() {
-        Commands.tryToRun("umount -l " + folder);
+        ExternalCommands.tryToRun("umount -l " + folder);
     }
 }

@@ -56,7 +56,7 @@ public final class VolatileDisk implements AutoCloseable {
         try {
             DiskImage.format(folder, megabytes);
             if (!Files.exists(disk.program)) {
-                Commands.compile(PROGRAM, disk.program, "-I" + FUSE_HEADERS + " -D_FILE_OFFSET_BITS=64 -lfuse3");
+                ExternalCommands.compile(PROGRAM, disk.program, "-I" + FUSE_HEADERS + " -D_FILE_OFFSET_BITS=64 -lfuse3");
             }
             disk.switchOn();
         } catch (final IllegalStateException ex) {
@@ -79,14 +79,14 @@ public final class VolatileDisk implements AutoCloseable {
 
     /** Moves a folder, which must not be in use, to this disk and leaves a symbolic link in its place. */
     public void takeOver(final Path other) {
-        Commands.run("mv " + other + " " + folder);
-        Commands.run("ln -s " + folder.resolve(other.getFileName()) + " " + other);
-        Commands.run("sync -f " + folder);
+        ExternalCommands.run("mv " + other + " " + folder);
+        ExternalCommands.run("ln -s " + folder.resolve(other.getFileName()) + " " + other);
+        ExternalCommands.run("sync -f " + folder);
     }
 
     /** Schedules the power cut for one of the next flushes. */
     void beginToFail() {
-        Commands.run("kill -USR1 " + cache.pid());
+        ExternalCommands.run("kill -USR1 " + cache.pid());
         // Force flushes, as an idle disk would get none. This is realistic: the kernel may write back at any time.
         flusher = start("sh", "-c", "while sync -f \"$0\"; do :; done", folder.toString());
     }
@@ -112,23 +112,23 @@ public final class VolatileDisk implements AutoCloseable {
 
     /** Remounts the disk, which discards the page cache. All processes that use it must have been killed. */
     void switchOnAgain() {
-        Await.until("nobody uses " + folder, TIMEOUT, () -> Commands.tryToRun("umount " + folder));
-        Commands.run("umount -l " + device);
+        Await.until("nobody uses " + folder, TIMEOUT, () -> ExternalCommands.tryToRun("umount " + folder));
+        ExternalCommands.run("umount -l " + device);
         switchOn();
     }
 
     @Override
     public void close() {
         // Thaw first: a process blocked on a frozen disk cannot be killed.
-        Commands.tryToRun("fsfreeze -u " + folder);
+        ExternalCommands.tryToRun("fsfreeze -u " + folder);
         switchOff();
-        Commands.tryToRun("umount -l " + folder);
-        Commands.tryToRun("umount -l " + device);
+        ExternalCommands.tryToRun("umount -l " + folder);
+        ExternalCommands.tryToRun("umount -l " + device);
         IoUtil.deleteIfExists(image.toFile());
     }
 
     private void switchOn() {
-        Commands.run("touch " + device);
+        ExternalCommands.run("touch " + device);
         cache = start(program.toString(), image.toString(), device.toString(), Integer.toString(random.nextInt()));
         Await.until(device + " shows the image", TIMEOUT, () -> {
             if (!cache.isAlive()) {
@@ -136,7 +136,7 @@ public final class VolatileDisk implements AutoCloseable {
             }
             return Files.size(device) > 0;
         });
-        Commands.run("mount -o loop,errors=remount-ro,noinit_itable " + device + " " + folder);
+        ExternalCommands.run("mount -o loop,errors=remount-ro,noinit_itable " + device + " " + folder);
     }
 
     private static Process start(final String... words) {

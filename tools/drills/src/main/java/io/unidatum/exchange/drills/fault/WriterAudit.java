@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.fault;
 
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -29,9 +29,9 @@ final class WriterAudit {
     private static final String IN_THIS_TERM =
             "SELECT count(*) FROM drill_writers, ledger_term WHERE at > promoted_at AND writer ";
 
-    private final Database database;
+    private final LedgerQueries database;
 
-    WriterAudit(final Database database) {
+    WriterAudit(final LedgerQueries database) {
         this.database = database;
     }
 

@@ -9,9 +9,9 @@ record HistoryLine(
         String client,
         String gateway,
         long account,
-        Request request,
+        RecordedRequest request,
         long ns,
         long sentAtMs,
         Outcome outcome,
         String code,
-        Response answer) {}
+        RecordedResponse answer) {}

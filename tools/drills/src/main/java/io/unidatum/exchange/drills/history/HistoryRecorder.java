@@ -24,7 +24,7 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Records an invocation, and returns the handle for its outcome. Call immediately before sending. */
-    public Invocation invoke(final String client, final String gateway, final long account, final Request request) {
+    public Invocation invoke(final String client, final String gateway, final long account, final RecordedRequest request) {
         final long id = lastId.incrementAndGet();
         open.incrementAndGet();
         final long sentAtMs = System.currentTimeMillis();
@@ -54,7 +54,7 @@ public final class HistoryRecorder implements AutoCloseable {
         }
 
         @Override
-        public void ok(final Response response) {
+        public void ok(final RecordedResponse response) {
             end(Outcome.OK, "", response);
         }
 
@@ -68,7 +68,7 @@ public final class HistoryRecorder implements AutoCloseable {
             end(Outcome.UNKNOWN, reason, null);
         }
 
-        private void end(final Outcome outcome, final String code, final Response response) {
+        private void end(final Outcome outcome, final String code, final RecordedResponse response) {
             final long nowNs = System.nanoTime();
             if (ended.compareAndSet(false, true)) {
                 open.decrementAndGet();

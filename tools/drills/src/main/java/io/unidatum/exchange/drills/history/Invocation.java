@@ -6,7 +6,7 @@ package io.unidatum.exchange.drills.history;
  */
 public interface Invocation {
     /** Records that the request was acknowledged. */
-    void ok(Response response);
+    void ok(RecordedResponse response);
 
     /**
      * Records that the request was rejected and definitely had no effect.

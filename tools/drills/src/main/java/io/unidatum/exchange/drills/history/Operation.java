@@ -18,13 +18,13 @@ public record Operation(
         String client,
         String gateway,
         long account,
-        Request request,
+        RecordedRequest request,
         long invokedNs,
         long completedNs,
         long sentAtMs,
         Outcome outcome,
         String code,
-        Response response) {
+        RecordedResponse response) {
 
     public Kind kind() {
         return request.kind();

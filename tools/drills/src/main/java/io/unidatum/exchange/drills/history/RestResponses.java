@@ -10,15 +10,15 @@ public final class RestResponses {
     private RestResponses() {}
 
     /** Parses the body of a 200 or 201 response. */
-    public static Response parse(final Kind kind, final JsonNode body) {
+    public static RecordedResponse parse(final Kind kind, final JsonNode body) {
         final long sequence = body.path("sequence").asLong();
         return switch (kind) {
-            case NEW, CANCEL, AMEND -> Response.written(0, sequence, order(body), trades(body));
-            case READ_ORDER -> Response.orders(sequence, List.of(order(body)));
+            case NEW, CANCEL, AMEND -> RecordedResponse.written(0, sequence, order(body), trades(body));
+            case READ_ORDER -> RecordedResponse.orders(sequence, List.of(order(body)));
             case READ_OPEN_ORDERS -> {
                 final List<SeenOrder> orders = new ArrayList<>();
                 body.path("orders").forEach(order -> orders.add(order(order)));
-                yield new Response(sequence, 0, orders, List.of(), List.of(), body.has("next_before"));
+                yield new RecordedResponse(sequence, 0, orders, List.of(), List.of(), body.has("next_before"));
             }
             case READ_BALANCE -> {
                 final List<SeenBalance> balances = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class RestResponses {
                                 balance.path("asset").asText(),
                                 amount(balance, "available"),
                                 amount(balance, "held"))));
-                yield Response.balances(sequence, balances);
+                yield RecordedResponse.balances(sequence, balances);
             }
         };
     }

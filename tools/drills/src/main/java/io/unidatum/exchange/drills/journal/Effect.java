@@ -8,7 +8,7 @@ import io.unidatum.exchange.drills.history.SeenOrder;
  *
  * @param order the order's state after the command, or null if no order was affected.
  */
-public record Effect(Operation operation, JournalCommand command, SeenOrder order) {
+public record Effect(Operation operation, JournaledCommand command, SeenOrder order) {
     public long firstSequence() {
         return command.firstSequence();
     }

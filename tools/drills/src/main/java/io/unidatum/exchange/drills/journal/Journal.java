@@ -15,11 +15,11 @@ import java.util.List;
  *
  * @param chainHash the chain hash of the whole journal in hex, or empty if unknown.
  */
-public record Journal(List<JournalCommand> commands, String chainHash) {
+public record Journal(List<JournaledCommand> commands, String chainHash) {
     /** Reads the output of {@code exchange journal dump}, which has one line per event and one after each frame. */
     public static Journal read(final Path file) throws IOException {
         final ObjectReader json = new ObjectMapper().readerFor(JsonNode.class);
-        final List<JournalCommand> commands = new ArrayList<>();
+        final List<JournaledCommand> commands = new ArrayList<>();
         final List<JournalEvent> events = new ArrayList<>();
         String chainHash = "";
         long last = 0;
@@ -32,7 +32,7 @@ public record Journal(List<JournalCommand> commands, String chainHash) {
                     events.add(EventLines.parse(line));
                 }
                 if (line.path("lastOfCommand").asBoolean()) {
-                    commands.add(JournalCommand.of(events));
+                    commands.add(JournaledCommand.of(events));
                     if (last != 0
                             && events.get(0).sequence() != last + 1
                             && !line.path("afterGap").asBoolean()) {

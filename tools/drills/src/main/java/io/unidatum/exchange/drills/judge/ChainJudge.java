@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
@@ -70,7 +70,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
     private List<String> miscredited(
             final BalanceJudge balances, final List<DepositTarget> targets, final long sequence)
             throws SQLException, IOException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final Map<String, Long> credited = new HashMap<>();
         database.pairs(SUMS.formatted(sequence)).forEach((key, sum) -> credited.put(key, Long.valueOf(sum)));
         final List<String> wrong = new ArrayList<>(
@@ -86,7 +86,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
      * waits for two more to finish.
      */
     private List<String> pauses() throws SQLException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final String since = "SELECT count(*) FROM reconciliation_runs WHERE problem IS NULL AND run_id > "
                 + database.number("SELECT coalesce(max(run_id), 0) FROM reconciliation_runs");
         final List<String> wrong = new ArrayList<>(
@@ -98,7 +98,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
 
     private void judgeTransactions(final ChainLoad load, final String credits, final Verdict verdict)
             throws SQLException, IOException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final Map<String, Transfer> sent = load.onChain();
         final List<String> wrong = new ArrayList<>(Await.problems(
                 "all deposits are credited and all withdrawals have ended",
@@ -121,7 +121,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
                 withdrawals(load, database, verdict));
     }
 
-    private List<String> withdrawals(final ChainLoad load, final Database database, final Verdict verdict)
+    private List<String> withdrawals(final ChainLoad load, final LedgerQueries database, final Verdict verdict)
             throws SQLException, IOException {
         final List<String> wrong = new ArrayList<>();
         final Map<String, String> books = database.pairs(

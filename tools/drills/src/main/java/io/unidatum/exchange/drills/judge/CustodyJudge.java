@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,14 +13,14 @@ import java.util.Map;
 /** Checks that, once settlement is idle, on-chain custody matches the ledger and reconciliation is clean. */
 public final class CustodyJudge {
     private final RunningExchange exchange;
-    private final Database database;
+    private final LedgerQueries database;
     private final Duration timeout;
 
     /** Creates a check that waits up to {@code timeout} for settlement to become idle. */
     public CustodyJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         this.timeout = timeout;
-        database = new Database(exchange);
+        database = new LedgerQueries(exchange);
     }
 
     public void judge(final Verdict verdict) throws SQLException {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import java.sql.SQLException;
@@ -14,14 +14,14 @@ import java.util.Map;
 /** Checks that every on-chain deposit is credited, and every acknowledged withdrawal paid, exactly once and in full. */
 public final class FundsJudge {
     private final RunningExchange exchange;
-    private final Database database;
+    private final LedgerQueries database;
     private final Duration timeout;
 
     /** Creates a check that waits up to {@code timeout} for credits and payouts. */
     public FundsJudge(final RunningExchange exchange, final Duration timeout) {
         this.exchange = exchange;
         this.timeout = timeout;
-        database = new Database(exchange);
+        database = new LedgerQueries(exchange);
     }
 
     public void judge(final FundsLoad load, final Verdict verdict) throws SQLException {

@@ -5,11 +5,11 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +25,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
             final List<Integer> ports,
             final Collection<Long> accounts,
             final long sequence,
-            final Replay replay,
+            final JournalReplay replay,
             final Verdict verdict) {
         for (final int port : ports) {
             final List<String> wrong = new ArrayList<>();
@@ -42,8 +42,8 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
     }
 
     private void compareBalances(
-            final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
-        final Response response = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
+            final Trader trader, final long sequence, final JournalReplay replay, final List<String> wrong) {
+        final RecordedResponse response = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
         final Map<String, Balance> seen = ReadCheck.balances(response);
         final Map<String, Balance> journal = replay.balances(trader.account());
         if (!seen.equals(journal)) {
@@ -52,8 +52,8 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
     }
 
     private void compareOrders(
-            final Trader trader, final long sequence, final Replay replay, final List<String> wrong) {
-        final Response response =
+            final Trader trader, final long sequence, final JournalReplay replay, final List<String> wrong) {
+        final RecordedResponse response =
                 fetch(trader, Kind.READ_OPEN_ORDERS, "/api/v1/orders?status=open&limit=500&min_sequence=" + sequence);
         final Map<Long, SeenOrder> seen = new TreeMap<>();
         response.orders().forEach(order -> seen.put(order.orderId(), order));
@@ -64,7 +64,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
         }
     }
 
-    private Response fetch(final Trader trader, final Kind kind, final String path) {
+    private RecordedResponse fetch(final Trader trader, final Kind kind, final String path) {
         final JsonNode[] body = new JsonNode[1];
         Await.until("REST answers " + path, timeout, () -> {
             final Trader.Response response = trader.get(path);

@@ -38,7 +38,7 @@ public final class HistoryJudge {
     public Journal judge(final List<Operation> operations, final List<Integer> gatewayPorts, final Verdict verdict)
             throws IOException, SQLException {
         final Journal journal = new JournalJudge(exchange, timeout).judge(verdict);
-        final Witness witness = judge(operations, journal, verdict);
+        final JournalOrderCheck witness = judge(operations, journal, verdict);
         final long sequence = journal.lastSequence();
         final Set<Long> accounts =
                 operations.stream().map(Operation::account).collect(Collectors.toCollection(TreeSet::new));
@@ -54,8 +54,8 @@ public final class HistoryJudge {
      * @param journal the journal, starting at its first event.
      * @return the operations' effects and the final state according to the journal.
      */
-    static Witness judge(final List<Operation> operations, final Journal journal, final Verdict verdict) {
-        final Witness witness = Witness.verify(operations, journal);
+    static JournalOrderCheck judge(final List<Operation> operations, final Journal journal, final Verdict verdict) {
+        final JournalOrderCheck witness = JournalOrderCheck.verify(operations, journal);
         final Map<Violation.Kind, List<String>> wrong = new EnumMap<>(Violation.Kind.class);
         witness.violations().forEach(violation -> wrong.computeIfAbsent(violation.kind(), key -> new ArrayList<>())
                 .add(violation.text()));

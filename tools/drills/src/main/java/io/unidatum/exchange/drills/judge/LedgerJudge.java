@@ -1,11 +1,11 @@
 package io.unidatum.exchange.drills.judge;
 
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.journal.JournalEvent;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,18 +18,18 @@ final class LedgerJudge {
     private static final List<String> STATUSES =
             List.of("", "new", "partially_filled", "filled", "cancelled", "rejected", "expired");
 
-    private final Database database;
+    private final LedgerQueries database;
     private final Duration timeout;
 
     LedgerJudge(final RunningExchange exchange, final Duration timeout) {
-        database = new Database(exchange);
+        database = new LedgerQueries(exchange);
         this.timeout = timeout;
     }
 
-    void judge(final Journal journal, final Replay replay, final Verdict verdict) throws SQLException {
+    void judge(final Journal journal, final JournalReplay replay, final Verdict verdict) throws SQLException {
         database.awaitSequence(journal.lastSequence(), timeout);
         final Map<String, String> orders = new TreeMap<>();
-        for (final OrderState order : replay.orders().values()) {
+        for (final ReplayedOrder order : replay.orders().values()) {
             orders.put(
                     Long.toString(order.accepted().orderId()),
                     order.accepted().account() + " " + order.quantity() + " " + order.filled() + " "

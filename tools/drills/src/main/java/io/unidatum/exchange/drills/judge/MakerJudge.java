@@ -1,9 +1,9 @@
 package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
 import io.unidatum.exchange.drills.load.MakerRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Compares what a market maker knew and did with the journal. */
 public final class MakerJudge {
     private final MakerRecord maker;
-    private final Replay replay = new Replay();
+    private final JournalReplay replay = new JournalReplay();
     private final Map<Long, MakerRecord.View> views = new HashMap<>();
     private final List<String> wrongViews = new ArrayList<>();
     private final List<String> wrongFills = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class MakerJudge {
         judge.report(verdict);
     }
 
-    private void onCommand(final JournalCommand command) {
+    private void onCommand(final JournaledCommand command) {
         command.events().forEach(replay::apply);
         if (command.lastSequence() > maker.startSequence()) {
             command.events().forEach(this::onEvent);

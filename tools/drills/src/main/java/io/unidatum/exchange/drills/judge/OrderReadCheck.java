@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.judge;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.SeenOrder;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
  * sequence.
  */
 final class OrderReadCheck {
-    private final Replay replay;
+    private final JournalReplay replay;
     private final List<Violation> violations;
     private final ReadGuarantees promises;
     private final List<Operation> bySequence;
@@ -25,7 +25,7 @@ final class OrderReadCheck {
     OrderReadCheck(
             final List<Operation> operations,
             final ReadGuarantees promises,
-            final Replay replay,
+            final JournalReplay replay,
             final List<Violation> violations) {
         this.replay = replay;
         this.promises = promises;
@@ -64,7 +64,7 @@ final class OrderReadCheck {
     }
 
     private void compare(final Operation read) {
-        final OrderState order = replay.order(read.request().orderId());
+        final ReplayedOrder order = replay.order(read.request().orderId());
         final SeenOrder seen = read.response().order();
         if (order == null || !seen.equals(ReadCheck.seen(order))) {
             add(
@@ -76,7 +76,7 @@ final class OrderReadCheck {
     }
 
     private void checkPromise(final Operation read) {
-        final OrderState order = replay.order(read.request().orderId());
+        final ReplayedOrder order = replay.order(read.request().orderId());
         if (order == null || order.accepted().account() != read.account()) {
             return;
         }

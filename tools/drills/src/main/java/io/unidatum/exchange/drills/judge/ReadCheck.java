@@ -2,12 +2,12 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +18,17 @@ import java.util.TreeMap;
  * which must meet the guaranteed minimum and lie on a command boundary.
  */
 final class ReadCheck {
-    private final Replay replay;
+    private final JournalReplay replay;
     private final List<Violation> violations;
     private final ReadGuarantees promises;
     private final List<Operation> atSequence;
-    private final Map<Long, OrderState> seenNow = new TreeMap<>();
+    private final Map<Long, ReplayedOrder> seenNow = new TreeMap<>();
     private int nextAt;
 
     ReadCheck(
             final List<Operation> operations,
             final ReadGuarantees promises,
-            final Replay replay,
+            final JournalReplay replay,
             final List<Violation> violations) {
         this.replay = replay;
         this.promises = promises;
@@ -83,9 +83,9 @@ final class ReadCheck {
     }
 
     private void compareOpenOrders(final Operation read) {
-        final Map<Long, OrderState> open = replay.open(read.account());
+        final Map<Long, ReplayedOrder> open = replay.open(read.account());
         for (final SeenOrder seen : read.response().orders()) {
-            final OrderState order = open.get(seen.orderId());
+            final ReplayedOrder order = open.get(seen.orderId());
             if (order == null || !seen.equals(seen(order))) {
                 add(
                         Violation.Kind.WRONG_READ,
@@ -111,7 +111,7 @@ final class ReadCheck {
     }
 
     /** Returns the non-zero balances by asset. */
-    static Map<String, Balance> balances(final Response response) {
+    static Map<String, Balance> balances(final RecordedResponse response) {
         final Map<String, Balance> seen = new TreeMap<>();
         for (final SeenBalance balance : response.balances()) {
             if (balance.available() != 0 || balance.held() != 0) {
@@ -121,7 +121,7 @@ final class ReadCheck {
         return seen;
     }
 
-    static SeenOrder seen(final OrderState order) {
+    static SeenOrder seen(final ReplayedOrder order) {
         return new SeenOrder(order.accepted().orderId(), order.status(), order.filled(), order.leaves());
     }
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,11 +22,11 @@ record RedisJudge(RunningExchange exchange, Duration timeout) {
     /** The number of levels per side that the publisher stores in Redis. */
     private static final int DEPTH = 50;
 
-    void judge(final long sequence, final Replay replay, final Verdict verdict) throws IOException {
+    void judge(final long sequence, final JournalReplay replay, final Verdict verdict) throws IOException {
         final List<String> wrong = new ArrayList<>(
                 Await.problems("Redis has reached sequence " + sequence, timeout, () -> reached() >= sequence));
         final Map<String, Map<Boolean, TreeMap<Long, long[]>>> books = new TreeMap<>();
-        for (final OrderState order : replay.orders().values()) {
+        for (final ReplayedOrder order : replay.orders().values()) {
             final Map<Boolean, TreeMap<Long, long[]>> book = books.computeIfAbsent(
                     replay.symbol(order.accepted().instrumentId()),
                     key -> Map.of(true, new TreeMap<>(Comparator.reverseOrder()), false, new TreeMap<>()));

@@ -2,14 +2,14 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
-import io.unidatum.exchange.drills.history.Refusal;
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RefusalKind;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Effect;
 import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.journal.JournalEvent;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,18 +18,18 @@ import java.util.Map;
 /** Compares the responses to writes with their effects in the journal. */
 final class ResponseCheck {
     private final Map<Long, JournalEvent.Traded> trades = new HashMap<>();
-    private final Map<String, List<OrderState>> byClientId = new HashMap<>();
-    private final Replay replay;
+    private final Map<String, List<ReplayedOrder>> byClientId = new HashMap<>();
+    private final JournalReplay replay;
     private final SequenceBounds bounds;
     private final List<Violation> violations;
 
     ResponseCheck(
-            final Journal journal, final Replay replay, final SequenceBounds bounds, final List<Violation> violations) {
+            final Journal journal, final JournalReplay replay, final SequenceBounds bounds, final List<Violation> violations) {
         this.replay = replay;
         this.bounds = bounds;
         this.violations = violations;
         journal.events(JournalEvent.Traded.class).forEach(trade -> trades.putIfAbsent(trade.tradeId(), trade));
-        for (final OrderState order : replay.orders().values()) {
+        for (final ReplayedOrder order : replay.orders().values()) {
             if (!order.accepted().clientOrderId().isEmpty()) {
                 byClientId
                         .computeIfAbsent(
@@ -79,7 +79,7 @@ final class ResponseCheck {
     }
 
     private void checkRequest(final Operation operation, final Effect effect, final List<String> wrong) {
-        final Request request = operation.request();
+        final RecordedRequest request = operation.request();
         if (request.orderId() != 0) {
             compare(wrong, "order id", request.orderId(), effect.order().orderId());
         }
@@ -124,14 +124,14 @@ final class ResponseCheck {
         }
         final long from = bounds.reachedBefore(operation.invokedNs());
         final long before = bounds.firstAfter(operation.completedNs());
-        final Refusal refusal = Refusal.of(operation.code());
-        if (refusal == Refusal.ORDER_NOT_OPEN) {
+        final RefusalKind refusal = RefusalKind.of(operation.code());
+        if (refusal == RefusalKind.ORDER_NOT_OPEN) {
             final boolean wasOpen = targets(operation).stream()
                     .anyMatch(order -> order.accepted().sequence() <= from && order.closedAt() >= before);
             if (wasOpen) {
                 add(Violation.Kind.WRONG_REFUSAL, operation, "the order was open from before it was sent to after");
             }
-        } else if (refusal == Refusal.CLIENT_ORDER_ID_IN_USE) {
+        } else if (refusal == RefusalKind.CLIENT_ORDER_ID_IN_USE) {
             final boolean wasInUse = named(operation).stream()
                     .anyMatch(order -> order.accepted().sequence() < before && order.closedAt() > from);
             if (!wasInUse) {
@@ -140,16 +140,16 @@ final class ResponseCheck {
         }
     }
 
-    private List<OrderState> targets(final Operation operation) {
+    private List<ReplayedOrder> targets(final Operation operation) {
         final long orderId = operation.request().orderId();
         if (orderId == 0) {
             return named(operation);
         }
-        final OrderState order = replay.order(orderId);
+        final ReplayedOrder order = replay.order(orderId);
         return order == null || order.accepted().account() != operation.account() ? List.of() : List.of(order);
     }
 
-    private List<OrderState> named(final Operation operation) {
+    private List<ReplayedOrder> named(final Operation operation) {
         return byClientId.getOrDefault(
                 key(operation.account(), operation.request().clientOrderId()), List.of());
     }

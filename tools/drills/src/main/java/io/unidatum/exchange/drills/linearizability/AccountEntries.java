@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.linearizability;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
-import io.unidatum.exchange.drills.history.Refusal;
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RefusalKind;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Effect;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ final class AccountEntries {
     }
 
     private AccountStep step(final Operation operation, final SeenOrder seen) {
-        final Request request = operation.request();
+        final RecordedRequest request = operation.request();
         if (seen != null) {
             final int order = number(seen.orderId());
             return switch (operation.kind()) {
@@ -139,7 +139,7 @@ final class AccountEntries {
         if (operation.outcome() != Outcome.FAILED) {
             return null;
         }
-        return switch (Refusal.of(operation.code())) {
+        return switch (RefusalKind.of(operation.code())) {
             case ORDER_NOT_OPEN -> new AccountStep.NotOpen(targets(request));
             case CLIENT_ORDER_ID_IN_USE -> new AccountStep.NameInUse(named(request));
             case BELOW_FILLED ->
@@ -161,17 +161,17 @@ final class AccountEntries {
                 read.response().truncated());
     }
 
-    private int[] targets(final Request request) {
+    private int[] targets(final RecordedRequest request) {
         return request.orderId() == 0 ? named(request) : new int[] {number(request.orderId())};
     }
 
-    private int[] named(final Request request) {
+    private int[] named(final RecordedRequest request) {
         return byName.getOrDefault(request.clientOrderId(), List.of()).stream()
                 .mapToInt(Integer::intValue)
                 .toArray();
     }
 
-    private int[] others(final Request request, final int order) {
+    private int[] others(final RecordedRequest request, final int order) {
         return byName.getOrDefault(request.clientOrderId(), List.of()).stream()
                 .mapToInt(Integer::intValue)
                 .filter(other -> other != order)

@@ -5,8 +5,8 @@ import io.unidatum.exchange.drills.history.Outcome;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Effect;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ public final class AccountSearch {
      *
      * @param explanation a description of the failure; empty if the history is linearizable.
      */
-    public record Result(long account, Finding finding, String explanation) {}
+    public record Result(long account, SearchResult finding, String explanation) {}
 
     /**
      * Runs the search and returns one result per account.
@@ -65,13 +65,13 @@ public final class AccountSearch {
                 writes.put(operation.request().requestId(), operation);
             }
         }
-        for (final JournalCommand command : journal.commands()) {
+        for (final JournaledCommand command : journal.commands()) {
             collect(command);
         }
         accounts.values().forEach(account -> account.finish(effects));
     }
 
-    private void collect(final JournalCommand command) {
+    private void collect(final JournaledCommand command) {
         final Operation cause = writes.get(command.requestId());
         final Effect effect = cause == null ? null : effects.get(cause.id());
         final boolean isOwn = effect != null
@@ -129,11 +129,11 @@ public final class AccountSearch {
 
     private static Result search(final AccountEntries account, final long maxSteps, final long maxNs) {
         final AccountSpecification specification = new AccountSpecification(account.orders());
-        final Finding finding = Linearizability.check(specification, account.entries(), maxSteps, maxNs);
+        final SearchResult finding = Linearizability.check(specification, account.entries(), maxSteps, maxNs);
         return new Result(account.account(), finding, explain(account, finding));
     }
 
-    private static String explain(final AccountEntries account, final Finding finding) {
+    private static String explain(final AccountEntries account, final SearchResult finding) {
         final String where =
                 "account " + account.account() + " (" + account.entries().size() + " steps): ";
         return switch (finding.verdict()) {

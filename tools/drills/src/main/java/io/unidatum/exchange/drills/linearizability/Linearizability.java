@@ -72,7 +72,7 @@ public final class Linearizability<S, O> {
     }
 
     /** Runs a search, and gives up after {@code maxSteps} steps or {@code maxNs} nanoseconds. */
-    public static <S, O> Finding check(
+    public static <S, O> SearchResult check(
             final Specification<S, O> specification,
             final List<Entry<O>> entries,
             final long maxSteps,
@@ -80,12 +80,12 @@ public final class Linearizability<S, O> {
         return new Linearizability<>(specification, entries, maxSteps, maxNs).search();
     }
 
-    private Finding search() {
+    private SearchResult search() {
         boolean isNewState = true;
         int event = EventList.HEAD;
         while (required > 0) {
             if (++steps > maxSteps || (steps & DEADLINE_MASK) == 0 && System.nanoTime() - deadlineNs > 0) {
-                return new Finding(Finding.Verdict.UNDECIDED, longest, blocked, steps);
+                return new SearchResult(SearchResult.Verdict.UNDECIDED, longest, blocked, steps);
             }
             if (isNewState) {
                 isNewState = false;
@@ -95,7 +95,7 @@ public final class Linearizability<S, O> {
                 remember(event);
                 event = back();
                 if (event == EventList.HEAD) {
-                    return new Finding(Finding.Verdict.NOT_LINEARIZABLE, longest, blocked, steps);
+                    return new SearchResult(SearchResult.Verdict.NOT_LINEARIZABLE, longest, blocked, steps);
                 }
             } else if (place(events.entry(event))) {
                 isNewState = true;
@@ -103,7 +103,7 @@ public final class Linearizability<S, O> {
                 event = events.next(event);
             }
         }
-        return new Finding(Finding.Verdict.LINEARIZABLE, order(), -1, steps);
+        return new SearchResult(SearchResult.Verdict.LINEARIZABLE, order(), -1, steps);
     }
 
     /** Tries to append a state-changing operation to the linearization. */

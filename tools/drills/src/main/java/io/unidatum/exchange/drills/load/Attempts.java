@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.drills.history.HistoryRecorder;
 import io.unidatum.exchange.drills.history.Invocation;
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,8 +43,8 @@ final class Attempts {
 
     /** The state of one attempt to send a request on a line. */
     private record Attempt(
-            Call call,
-            AccountOrders orders,
+            LoadCall call,
+            SharedOrders orders,
             Runnable done,
             Invocation invocation,
             long invokedNs,
@@ -56,7 +56,7 @@ final class Attempts {
     }
 
     /** Sends a request, and calls {@code done} after its final response. */
-    void send(final Call call, final AccountOrders orders, final Runnable done) {
+    void send(final LoadCall call, final SharedOrders orders, final Runnable done) {
         counts.sent();
         final int line = lineFor(way -> way.carries(call.request().kind()), call.client() % lines.size());
         final Invocation invocation = history.invoke(
@@ -69,7 +69,7 @@ final class Attempts {
             try {
                 onReply(attempt, reply);
             } catch (final RuntimeException ex) {
-                complete(attempt, Reply.without(Reply.Result.IN_DOUBT, ex.toString()));
+                complete(attempt, AttemptResult.without(AttemptResult.Result.IN_DOUBT, ex.toString()));
             }
         });
     }
@@ -94,10 +94,10 @@ final class Attempts {
         return lines.get(line).gateway();
     }
 
-    private void onReply(final Attempt attempt, final Reply reply) {
-        final boolean unreachable = reply.result() == Reply.Result.UNREACHABLE;
-        final boolean inDoubt = reply.result() == Reply.Result.IN_DOUBT;
-        final boolean isOpen = unreachable || inDoubt || (attempt.inDoubt() && reply.result() == Reply.Result.REFUSED);
+    private void onReply(final Attempt attempt, final AttemptResult reply) {
+        final boolean unreachable = reply.result() == AttemptResult.Result.UNREACHABLE;
+        final boolean inDoubt = reply.result() == AttemptResult.Result.IN_DOUBT;
+        final boolean isOpen = unreachable || inDoubt || (attempt.inDoubt() && reply.result() == AttemptResult.Result.REFUSED);
         if (!isOpen || !attempt.call().isCommand()) {
             complete(attempt, reply);
             return;
@@ -122,13 +122,13 @@ final class Attempts {
         send(attempt.again(next, inDoubt));
     }
 
-    private void complete(final Attempt attempt, final Reply reply) {
-        final Call call = attempt.call();
-        final boolean unknown = reply.result() == Reply.Result.IN_DOUBT
+    private void complete(final Attempt attempt, final AttemptResult reply) {
+        final LoadCall call = attempt.call();
+        final boolean unknown = reply.result() == AttemptResult.Result.IN_DOUBT
                 || (attempt.inDoubt()
-                        && reply.result() != Reply.Result.ACCEPTED
-                        && reply.result() != Reply.Result.REJECTED);
-        if (reply.result() == Reply.Result.ACCEPTED) {
+                        && reply.result() != AttemptResult.Result.ACCEPTED
+                        && reply.result() != AttemptResult.Result.REJECTED);
+        if (reply.result() == AttemptResult.Result.ACCEPTED) {
             attempt.invocation().ok(reply.response());
             if (call.isCommand()) {
                 remember(call, attempt.orders(), reply.response());
@@ -139,14 +139,14 @@ final class Attempts {
             attempt.invocation().failed(reply.code());
             forget(call, attempt.orders(), reply.code());
         }
-        if (reply.result() == Reply.Result.ACCEPTED && call.request().kind() == Kind.NEW) {
+        if (reply.result() == AttemptResult.Result.ACCEPTED && call.request().kind() == Kind.NEW) {
             acknowledgements.add(attempt.invokedNs(), System.nanoTime());
         }
         counts.completed(reply, unknown);
         attempt.done().run();
     }
 
-    private static void remember(final Call call, final AccountOrders orders, final Response response) {
+    private static void remember(final LoadCall call, final SharedOrders orders, final RecordedResponse response) {
         orders.seen(response.sequence());
         final SeenOrder order = response.order();
         if (!order.isOpen()) {
@@ -156,7 +156,7 @@ final class Attempts {
         }
     }
 
-    private static void forget(final Call call, final AccountOrders orders, final String code) {
+    private static void forget(final LoadCall call, final SharedOrders orders, final String code) {
         final boolean isClosed = code.endsWith("ORDER_CLOSED")
                 || (code.endsWith("UNKNOWN_ORDER") && call.request().orderId() != 0);
         if (call.request().kind() == Kind.NEW || isClosed) {

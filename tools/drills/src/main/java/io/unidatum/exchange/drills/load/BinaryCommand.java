@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 record BinaryCommand(UnsafeBuffer buffer, int length) {
     private static final int HEX = 16;
 
-    static BinaryCommand of(final Request request) {
+    static BinaryCommand of(final RecordedRequest request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandRules.MAX_FIXED_LENGTH]);
         final CommandEncoder command = new CommandEncoder(buffer, 0)
                 .requestId(
@@ -26,7 +26,7 @@ record BinaryCommand(UnsafeBuffer buffer, int length) {
         switch (request.kind()) {
             case NEW ->
                 command.newOrder()
-                        .instrumentId(Market.of(request.symbol()).instrumentId())
+                        .instrumentId(LoadMarket.of(request.symbol()).instrumentId())
                         .side(Side.valueOf(upper(request.side())))
                         .orderType(OrderType.valueOf(upper(request.type())))
                         .timeInForce(TimeInForce.valueOf(request.timeInForce()))

@@ -55,11 +55,11 @@ final class BinaryLine implements Line {
     }
 
     @Override
-    public CompletableFuture<Reply> send(final Call call) {
+    public CompletableFuture<AttemptResult> send(final LoadCall call) {
         final BinaryReplies.Outcome outcome = replies.expect(call);
         final BinaryCommand command = BinaryCommand.of(call.request());
         if (!clients.get(call.account()).submit(command.buffer(), 0, command.length(), TIMEOUT_NS, outcome)) {
-            outcome.reply.complete(Reply.without(Reply.Result.REFUSED, "window full"));
+            outcome.reply.complete(AttemptResult.without(AttemptResult.Result.REFUSED, "window full"));
         }
         return outcome.reply;
     }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.load;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.Request;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -42,15 +42,15 @@ final class BinaryReplies {
     }
 
     /** Returns the listener for a command that is about to be submitted. */
-    Outcome expect(final Call call) {
+    Outcome expect(final LoadCall call) {
         final Outcome outcome = new Outcome();
         track(call, outcome);
         return outcome;
     }
 
     /** Notes which unanswered command this one undoes, because the client revokes that one if it changes gateways. */
-    private void track(final Call call, final Outcome outcome) {
-        final Request request = call.request();
+    private void track(final LoadCall call, final Outcome outcome) {
+        final RecordedRequest request = call.request();
         final boolean isCancel = request.kind() == Kind.CANCEL;
         if (isCancel && request.orderId() != 0) {
             return;
@@ -64,7 +64,7 @@ final class BinaryReplies {
     }
 
     final class Outcome implements BinaryOutcomeListener {
-        final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        final CompletableFuture<AttemptResult> reply = new CompletableFuture<>();
         private final long deadlineNs = nanoTime.getAsLong() + timeoutNs;
         private volatile boolean isUndone;
 
@@ -72,8 +72,8 @@ final class BinaryReplies {
         public void onOutcome(final CommandOutcomeDecoder outcome) {
             final RejectReason reason = outcome.rejectReason();
             if (reason != RejectReason.NONE) {
-                reply.complete(Reply.without(
-                        TRANSIENT_REASONS.contains(reason) ? Reply.Result.REFUSED : Reply.Result.REJECTED,
+                reply.complete(AttemptResult.without(
+                        TRANSIENT_REASONS.contains(reason) ? AttemptResult.Result.REFUSED : AttemptResult.Result.REJECTED,
                         "binary " + reason.name()));
                 return;
             }
@@ -82,8 +82,8 @@ final class BinaryReplies {
                     outcome.orderStatus().name().toLowerCase(Locale.ROOT),
                     outcome.filledQuantity(),
                     outcome.leavesQuantity());
-            reply.complete(Reply.accepted(
-                    Response.written(outcome.firstSequence(), outcome.lastSequence(), order, List.of())));
+            reply.complete(AttemptResult.accepted(
+                    RecordedResponse.written(outcome.firstSequence(), outcome.lastSequence(), order, List.of())));
         }
 
         @Override
@@ -91,11 +91,11 @@ final class BinaryReplies {
             final boolean isClientsChoice = code == RejectCode.NULL_VAL && nanoTime.getAsLong() - deadlineNs < 0;
             if (failure == BinaryFailure.NO_EFFECT && isClientsChoice && isUndone) {
                 // The load has withdrawn this command itself. The judge still checks that it has no effect.
-                reply.complete(Reply.without(Reply.Result.REJECTED, "binary REVOKED"));
+                reply.complete(AttemptResult.without(AttemptResult.Result.REJECTED, "binary REVOKED"));
                 return;
             }
-            reply.complete(Reply.without(
-                    failure == BinaryFailure.NO_EFFECT ? Reply.Result.REFUSED : Reply.Result.IN_DOUBT,
+            reply.complete(AttemptResult.without(
+                    failure == BinaryFailure.NO_EFFECT ? AttemptResult.Result.REFUSED : AttemptResult.Result.IN_DOUBT,
                     "binary " + (code == RejectCode.NULL_VAL ? failure.name() : code.name())));
         }
     }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.load;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -96,7 +96,7 @@ public final class ChainLoad implements Callable<Void> {
     /** Switches to a promoted site, resubmits the withdrawals that it lacks, and sends the remaining transfers. */
     public void resumeAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
         exchange = site;
-        final Map<String, String> known = new Database(site).pairs("SELECT lower(address), state FROM withdrawals");
+        final Map<String, String> known = new LedgerQueries(site).pairs("SELECT lower(address), state FROM withdrawals");
         transfers.stream()
                 .limit(sent)
                 .filter(each -> !known.containsKey(each.outside()))

@@ -90,13 +90,13 @@ public final class Counts {
         heldBack.increment();
     }
 
-    void completed(final Reply reply, final boolean isUnknown) {
+    void completed(final AttemptResult reply, final boolean isUnknown) {
         if (isUnknown) {
             unknown.increment();
             errors.merge("have no certain answer", 1, Integer::sum);
-        } else if (reply.result() == Reply.Result.ACCEPTED) {
+        } else if (reply.result() == AttemptResult.Result.ACCEPTED) {
             accepted.increment();
-        } else if (reply.result() == Reply.Result.REJECTED) {
+        } else if (reply.result() == AttemptResult.Result.REJECTED) {
             rejects.merge(reply.code(), 1, Integer::sum);
         } else {
             refusals.merge(reply.code(), 1, Integer::sum);

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** A connection to a gateway over one protocol. Thread safe. */
 interface Line extends AutoCloseable {
-    /** Sends a request. The future never fails; errors are reported as a {@link Reply}. */
-    CompletableFuture<Reply> send(Call call);
+    /** Sends a request. The future never fails; errors are reported as a {@link AttemptResult}. */
+    CompletableFuture<AttemptResult> send(LoadCall call);
 
     /** Returns whether this line supports the given kind of request. */
     boolean carries(Kind kind);

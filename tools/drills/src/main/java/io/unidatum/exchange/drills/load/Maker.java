@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * open. Until then the maker neither cancels ahead of an outcome nor relies on cancel-on-disconnect.
  */
 final class Maker {
-    private static final Market MARKET = Market.of("BTC/USD");
+    private static final LoadMarket MARKET = LoadMarket.of("BTC/USD");
     private static final long QUOTE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_QUOTES_PER_ROUND = 12;

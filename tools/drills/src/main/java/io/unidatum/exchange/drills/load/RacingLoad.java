@@ -27,7 +27,7 @@ public final class RacingLoad implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final LoadSettings settings;
-    private final List<Client> clients = new ArrayList<>();
+    private final List<LoadClient> clients = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
     private final Counts counts = new Counts();
     private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -60,9 +60,9 @@ public final class RacingLoad implements AutoCloseable {
         final Attempts attempts = new Attempts(lines, restarts, counts, acknowledgements, history, again);
         int number = 0;
         for (int i = 0; i < settings.accounts(); i++) {
-            final AccountOrders orders = new AccountOrders();
+            final SharedOrders orders = new SharedOrders();
             for (int j = 0; j < settings.clientsPerAccount(); j++) {
-                clients.add(new Client(settings, number++, settings.firstAccount() + i, orders, attempts));
+                clients.add(new LoadClient(settings, number++, settings.firstAccount() + i, orders, attempts));
             }
         }
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.Request;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
@@ -70,7 +70,7 @@ final class RestLine implements Line {
     }
 
     @Override
-    public CompletableFuture<Reply> send(final Call call) {
+    public CompletableFuture<AttemptResult> send(final LoadCall call) {
         return http.sendAsync(httpRequest(call), HttpResponse.BodyHandlers.ofByteArray())
                 .handle((response, failure) -> failure == null
                         ? reply(call.request().kind(), response.statusCode(), response.body())
@@ -82,8 +82,8 @@ final class RestLine implements Line {
         // The HTTP client closes when it is garbage collected.
     }
 
-    private HttpRequest httpRequest(final Call call) {
-        final Request request = call.request();
+    private HttpRequest httpRequest(final LoadCall call) {
+        final RecordedRequest request = call.request();
         final HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(base + path(request)))
                 .timeout(TIMEOUT)
                 .header("X-Test-Account", Long.toString(call.account()));
@@ -99,7 +99,7 @@ final class RestLine implements Line {
         return builder.build();
     }
 
-    private static String path(final Request request) {
+    private static String path(final RecordedRequest request) {
         return switch (request.kind()) {
             case NEW -> ORDERS;
             case CANCEL, AMEND -> target(request);
@@ -109,17 +109,17 @@ final class RestLine implements Line {
         };
     }
 
-    private static String target(final Request request) {
+    private static String target(final RecordedRequest request) {
         return request.orderId() == 0
                 ? ORDERS + "?client_order_id=" + request.clientOrderId()
                 : ORDERS + "/" + request.orderId();
     }
 
-    private static String minSequence(final Request request, final String joint) {
+    private static String minSequence(final RecordedRequest request, final String joint) {
         return request.minSequence() == 0 ? "" : joint + "min_sequence=" + request.minSequence();
     }
 
-    private static HttpRequest.BodyPublisher body(final Request request) {
+    private static HttpRequest.BodyPublisher body(final RecordedRequest request) {
         final ObjectNode json = MAPPER.createObjectNode();
         if (request.kind() == Kind.NEW) {
             json.put("symbol", request.symbol())
@@ -136,33 +136,33 @@ final class RestLine implements Line {
     }
 
     /** Classifies an HTTP response as accepted, rejected, refused or in doubt. */
-    static Reply reply(final Kind kind, final int status, final byte[] text) {
+    static AttemptResult reply(final Kind kind, final int status, final byte[] text) {
         final JsonNode body;
         try {
             body = MAPPER.readTree(text);
         } catch (final IOException ex) {
-            return Reply.without(Reply.Result.IN_DOUBT, status + " not JSON");
+            return AttemptResult.without(AttemptResult.Result.IN_DOUBT, status + " not JSON");
         }
         if (status == OK || status == CREATED) {
-            return Reply.accepted(RestResponses.parse(kind, body));
+            return AttemptResult.accepted(RestResponses.parse(kind, body));
         }
         if (kind == Kind.READ_ORDER && status == NOT_FOUND) {
-            return Reply.accepted(Response.orders(0, List.of()));
+            return AttemptResult.accepted(RecordedResponse.orders(0, List.of()));
         }
         final String code = status + " " + body.path("error").path("code").asText();
         if (status == NOT_AVAILABLE || status == TOO_MANY) {
-            return Reply.without(Reply.Result.REFUSED, code);
+            return AttemptResult.without(AttemptResult.Result.REFUSED, code);
         }
-        return Reply.without(status < FIRST_SERVER_ERROR ? Reply.Result.REJECTED : Reply.Result.IN_DOUBT, code);
+        return AttemptResult.without(status < FIRST_SERVER_ERROR ? AttemptResult.Result.REJECTED : AttemptResult.Result.IN_DOUBT, code);
     }
 
-    private static Reply broken(final Throwable failure) {
+    private static AttemptResult broken(final Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof ConnectException)) {
             cause = cause.getCause();
         }
         final String code = cause.getClass().getSimpleName();
-        return Reply.without(
-                cause instanceof ConnectException ? Reply.Result.UNREACHABLE : Reply.Result.IN_DOUBT, code);
+        return AttemptResult.without(
+                cause instanceof ConnectException ? AttemptResult.Result.UNREACHABLE : AttemptResult.Result.IN_DOUBT, code);
     }
 }

@@ -9,7 +9,7 @@ interface Chain extends AutoCloseable {
     /** The name of the exchange's network for this chain. */
     String network();
 
-    List<Asset> assets();
+    List<MishapAsset> assets();
 
     /** Creates the assets, and adds the chain to the entries of a networks file. */
     void install(ArrayNode networks);
@@ -23,9 +23,9 @@ interface Chain extends AutoCloseable {
     /** Makes this percentage of the exchange's requests fail; 0 ends that. */
     void failAtRandom(int percent, long seed);
 
-    void pay(String address, Asset asset, long amount) throws IOException;
+    void pay(String address, MishapAsset asset, long amount) throws IOException;
 
-    long balance(String address, Asset asset) throws IOException;
+    long balance(String address, MishapAsset asset) throws IOException;
 
     /** Returns a valid address that nobody uses, a different one for each number. */
     String outsideAddress(int number);

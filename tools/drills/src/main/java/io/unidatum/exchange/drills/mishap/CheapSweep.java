@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.Responder;
@@ -19,7 +19,7 @@ final class CheapSweep implements Mishap {
     /** More than a client repeats one call, so that a whole step of the exchange fails. */
     private static final int FAILED_CALLS = 6;
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final EvmChain chain;
     private final CongestedPool pool;
     private final AtomicInteger failuresLeft = new AtomicInteger();

@@ -16,9 +16,9 @@ final class Claims {
      *
      * @param isRefused whether the chain refuses that address, which justifies holding or refunding it.
      */
-    record Withdrawal(Asset asset, long amount, String address, boolean isRefused) {}
+    record Withdrawal(MishapAsset asset, long amount, String address, boolean isRefused) {}
 
-    void addDeposit(final long account, final Asset asset, final long amount) {
+    void addDeposit(final long account, final MishapAsset asset, final long amount) {
         credits.merge(account + " " + asset.name(), amount, Long::sum);
     }
 
@@ -31,7 +31,7 @@ final class Claims {
         isPauseJustified = true;
     }
 
-    /** The sums of the honest deposits, with the keys of {@link Books#credits}. */
+    /** The sums of the honest deposits, with the keys of {@link ChainLedgerTotals#credits}. */
     Map<String, Long> credits() {
         return credits;
     }

@@ -14,7 +14,7 @@ final class CoinChain implements Chain {
     private static final int TICKS_PER_BLOCK = 4;
 
     /** Without it, the network's fees would leave the wallet with less than the ledger, which is a difference. */
-    private static final long RESERVE = Asset.ONE / 2;
+    private static final long RESERVE = MishapAsset.ONE / 2;
 
     private final Stage stage;
     private final BitcoinModel node = new BitcoinModel();
@@ -42,7 +42,7 @@ final class CoinChain implements Chain {
     }
 
     @Override
-    public List<Asset> assets() {
+    public List<MishapAsset> assets() {
         return List.of(stage.coin());
     }
 
@@ -71,12 +71,12 @@ final class CoinChain implements Chain {
     }
 
     @Override
-    public void pay(final String address, final Asset asset, final long amount) {
+    public void pay(final String address, final MishapAsset asset, final long amount) {
         node.pay(address, List.of(amount));
     }
 
     @Override
-    public long balance(final String address, final Asset asset) {
+    public long balance(final String address, final MishapAsset asset) {
         return node.balance(address);
     }
 

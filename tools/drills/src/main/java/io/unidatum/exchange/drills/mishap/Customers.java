@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.mishap;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.load.FundsRequests;
 import io.unidatum.exchange.drills.mishap.Claims.Withdrawal;
@@ -20,10 +20,10 @@ final class Customers {
     static final Duration POLL = Duration.ofSeconds(1);
 
     /** A sweep leaves the unused part of its fee behind, which is less than this. */
-    private static final long LEFT_BY_A_SWEEP = Asset.ONE / 100;
+    private static final long LEFT_BY_A_SWEEP = MishapAsset.ONE / 100;
 
     private final RunningExchange exchange;
-    private final Database database;
+    private final LedgerQueries database;
     private final Chain chain;
     private final long sequence;
     private final Claims claims = new Claims();
@@ -31,7 +31,7 @@ final class Customers {
 
     Customers(final RunningExchange exchange, final Chain chain) {
         this.exchange = exchange;
-        database = new Database(exchange);
+        database = new LedgerQueries(exchange);
         this.chain = chain;
         sequence = database.sequence();
     }
@@ -40,22 +40,22 @@ final class Customers {
         return claims;
     }
 
-    Books books() throws SQLException {
-        return Books.read(database, chain, sequence);
+    ChainLedgerTotals books() throws SQLException {
+        return ChainLedgerTotals.read(database, chain, sequence);
     }
 
     /** Returns an account's deposit address, which all assets of the chain share. */
-    String address(final long account, final Asset asset) {
+    String address(final long account, final MishapAsset asset) {
         return addresses.computeIfAbsent(account, key -> FundsRequests.address(exchange, account, asset.name()));
     }
 
-    void deposit(final long account, final Asset asset, final long amount) throws IOException {
+    void deposit(final long account, final MishapAsset asset, final long amount) throws IOException {
         chain.pay(address(account, asset), asset, amount);
         claims.addDeposit(account, asset, amount);
     }
 
     /** Withdraws to a new address. */
-    void withdraw(final long account, final Asset asset, final long amount) {
+    void withdraw(final long account, final MishapAsset asset, final long amount) {
         final String address = chain.outsideAddress(claims.withdrawals().size());
         request(account, new Withdrawal(asset, amount, address, false));
     }
@@ -72,15 +72,15 @@ final class Customers {
     void awaitWithdrawals() {
         await(
                 "the withdrawals are completed",
-                () -> claims.withdrawals().stream().map(books()::status).allMatch(Books.COMPLETED::equals));
+                () -> claims.withdrawals().stream().map(books()::status).allMatch(ChainLedgerTotals.COMPLETED::equals));
     }
 
-    void awaitSweep(final long account, final Asset asset) {
+    void awaitSweep(final long account, final MishapAsset asset) {
         final String address = address(account, asset);
         await("the deposit is swept", () -> isSwept(address, asset));
     }
 
-    boolean isSwept(final String address, final Asset asset) throws IOException {
+    boolean isSwept(final String address, final MishapAsset asset) throws IOException {
         return chain.balance(address, asset) < LEFT_BY_A_SWEEP;
     }
 

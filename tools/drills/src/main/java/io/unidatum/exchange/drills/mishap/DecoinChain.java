@@ -9,7 +9,7 @@ import java.util.Random;
 
 /** The exchange's development DeCoin node. It has no proxy, so all of its reads fail together, for one tick. */
 final class DecoinChain implements Chain {
-    static final Asset DEC = new Asset(1, "DEC", false);
+    static final MishapAsset DEC = new MishapAsset(1, "DEC", false);
 
     private static final int TICKS_PER_FAULT = 8;
 
@@ -31,7 +31,7 @@ final class DecoinChain implements Chain {
     }
 
     @Override
-    public List<Asset> assets() {
+    public List<MishapAsset> assets() {
         return List.of(DEC);
     }
 
@@ -62,12 +62,12 @@ final class DecoinChain implements Chain {
     }
 
     @Override
-    public void pay(final String address, final Asset asset, final long amount) {
+    public void pay(final String address, final MishapAsset asset, final long amount) {
         node.paySigned(address, amount);
     }
 
     @Override
-    public long balance(final String address, final Asset asset) throws IOException {
+    public long balance(final String address, final MishapAsset asset) throws IOException {
         final JsonNode balance = node.get("/balance/" + address).path("balance");
         if (!balance.isNumber()) {
             throw new IOException("the DeCoin node does not tell the balance of " + address);

@@ -20,19 +20,19 @@ final class EvmChain implements Chain {
     private static final BigInteger AMOUNT_PER_TOKEN_UNIT = BigInteger.valueOf(100);
 
     private final Stage stage;
-    private final List<Asset> assets;
+    private final List<MishapAsset> assets;
     private final EthereumDevnet node;
     private final FaultyNode proxy;
     private volatile List<String> wallets;
     private volatile BigInteger baseFee;
 
     /** Starts a chain whose node behaves as anvil does. */
-    EvmChain(final Stage stage, final Asset... assets) throws IOException {
+    EvmChain(final Stage stage, final MishapAsset... assets) throws IOException {
         this(stage, node -> node::response, assets);
     }
 
     /** Starts a chain. {@code behaviour} makes the node that the exchange sees out of the real one. */
-    EvmChain(final Stage stage, final Function<EthereumDevnet, Responder> behaviour, final Asset... assets)
+    EvmChain(final Stage stage, final Function<EthereumDevnet, Responder> behaviour, final MishapAsset... assets)
             throws IOException {
         this.stage = stage;
         this.assets = List.of(assets);
@@ -60,7 +60,7 @@ final class EvmChain implements Chain {
     }
 
     @Override
-    public List<Asset> assets() {
+    public List<MishapAsset> assets() {
         return assets;
     }
 
@@ -68,7 +68,7 @@ final class EvmChain implements Chain {
     public void install(final ArrayNode networks) {
         final ObjectNode network =
                 stage.addNetwork(networks, proxy, stage.keys().ethereum()).put("chain_id", chainId());
-        for (final Asset asset : assets) {
+        for (final MishapAsset asset : assets) {
             final ObjectNode listed = stage.addAsset(network, asset);
             if (asset.isToken()) {
                 listed.put("contract", EthereumDevnet.TOKEN).put("decimals", 6);
@@ -98,7 +98,7 @@ final class EvmChain implements Chain {
     }
 
     @Override
-    public void pay(final String address, final Asset asset, final long amount) throws IOException {
+    public void pay(final String address, final MishapAsset asset, final long amount) throws IOException {
         if (asset.isToken()) {
             node.mint(address, BigInteger.valueOf(amount).divide(AMOUNT_PER_TOKEN_UNIT));
         } else {
@@ -107,7 +107,7 @@ final class EvmChain implements Chain {
     }
 
     @Override
-    public long balance(final String address, final Asset asset) throws IOException {
+    public long balance(final String address, final MishapAsset asset) throws IOException {
         final BigInteger units = node.balance(address, asset.isToken());
         return (asset.isToken() ? units.multiply(AMOUNT_PER_TOKEN_UNIT) : units.divide(WEI_PER_AMOUNT))
                 .longValueExact();

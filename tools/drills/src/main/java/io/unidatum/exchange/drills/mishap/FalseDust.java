@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class FalseDust implements Mishap {
     /** Forwards its ether to the address, and self-destructs with itself as the beneficiary. */
     private static final String CODE = "0x5f5f5f5f3473%s5af15030ff";
 
-    private final Asset token;
+    private final MishapAsset token;
     private final EvmChain chain;
 
     FalseDust(final Stage stage) throws IOException {

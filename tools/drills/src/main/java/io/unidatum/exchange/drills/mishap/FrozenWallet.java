@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
@@ -23,7 +23,7 @@ final class FrozenWallet implements Mishap {
     /** How long the exchange has to sweep the deposit. During a pause it may also leave it where it is. */
     private static final Duration SWEEP_TIME = Duration.ofMinutes(1);
 
-    private final Asset token;
+    private final MishapAsset token;
     private final EvmChain chain;
     private final AwkwardToken issuer;
     private final boolean hasReserve;
@@ -82,7 +82,7 @@ final class FrozenWallet implements Mishap {
     }
 
     @Override
-    public List<String> harm(final Books books) throws IOException {
+    public List<String> harm(final ChainLedgerTotals books) throws IOException {
         final long added = chain.balance(wallet, token) - FROZEN;
         return added > 0 ? List.of(added / ONE + " tokens were sent to the wallet after it was frozen") : List.of();
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +11,7 @@ import java.io.IOException;
 final class IndexingNode implements Mishap {
     private static final long ACCOUNT = 1_001;
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final EvmChain chain;
     private volatile boolean isIndexing;
     private volatile boolean wasAsked;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.Responder;
@@ -20,7 +20,7 @@ final class LaggingBackend implements Mishap {
     /** A pause takes two runs in one term of the adapter, and the other faults spoil some. */
     private static final int RECONCILIATIONS = 8;
 
-    private final Asset token;
+    private final MishapAsset token;
     private final EvmChain chain;
     private final Random random = new Random(1);
     private volatile boolean isLagging;

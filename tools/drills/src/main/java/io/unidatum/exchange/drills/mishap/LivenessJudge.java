@@ -20,7 +20,7 @@ final class LivenessJudge {
         long to(Withdrawal withdrawal) throws IOException;
     }
 
-    static List<String> violations(final Claims claims, final Books books, final Payments payments) throws IOException {
+    static List<String> violations(final Claims claims, final ChainLedgerTotals books, final Payments payments) throws IOException {
         final List<String> wrong = new ArrayList<>(books.heldItems());
         if (!claims.isPauseJustified()) {
             wrong.addAll(books.pauses());
@@ -37,9 +37,9 @@ final class LivenessJudge {
         for (final Withdrawal withdrawal : claims.withdrawals()) {
             final String status = books.status(withdrawal);
             final long paid = payments.to(withdrawal);
-            final boolean isPaidOnce = Books.COMPLETED.equals(status) && paid == withdrawal.amount();
+            final boolean isPaidOnce = ChainLedgerTotals.COMPLETED.equals(status) && paid == withdrawal.amount();
             final boolean isExcused =
-                    withdrawal.isRefused() && paid == 0 && (Books.HELD.equals(status) || Books.REFUNDED.equals(status));
+                    withdrawal.isRefused() && paid == 0 && (ChainLedgerTotals.HELD.equals(status) || ChainLedgerTotals.REFUNDED.equals(status));
             if (!isPaidOnce && !isExcused) {
                 wrong.add("the " + (withdrawal.isRefused() ? "refused" : "honest") + " withdrawal of "
                         + withdrawal.amount() + " to " + withdrawal.address() + " is " + status + ", on chain " + paid);

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class LostFeeIncrease implements Mishap {
     /** So many coins that the exchange wants fewer. */
     private static final List<Long> LARGE_COINS = Collections.nCopies(18, ONE / 2);
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final CoinChain chain;
 
     LostFeeIncrease(final Stage stage) throws IOException {

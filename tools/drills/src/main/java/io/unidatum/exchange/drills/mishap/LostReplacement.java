@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -10,7 +10,7 @@ final class LostReplacement implements Mishap {
     private static final long FIRST_ACCOUNT = 1_001;
     private static final long SECOND_ACCOUNT = 1_003;
 
-    private final Asset token;
+    private final MishapAsset token;
     private final EvmChain chain;
     private final CongestedPool pool;
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 import static io.unidatum.exchange.drills.mishap.DecoinChain.DEC;
 
 import io.unidatum.exchange.drills.exchange.DecoinNode;

@@ -23,7 +23,7 @@ interface Mishap {
     default void end() throws IOException {}
 
     /** Lists harm that {@link LivenessJudge} does not look for. Called once, after that judge. */
-    default List<String> harm(final Books books) throws IOException {
+    default List<String> harm(final ChainLedgerTotals books) throws IOException {
         return List.of();
     }
 

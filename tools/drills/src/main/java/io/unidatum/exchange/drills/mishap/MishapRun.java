@@ -78,7 +78,7 @@ public final class MishapRun implements AutoCloseable {
     public boolean judge(final Verdict verdict) throws IOException, SQLException {
         final List<String> wrong = new ArrayList<>(failedSteps);
         if (isPrepared) {
-            final Books books = customers.books();
+            final ChainLedgerTotals books = customers.books();
             wrong.addAll(violations(books));
             wrong.addAll(mishap.harm(books));
             mishap.clearUp();
@@ -92,7 +92,7 @@ public final class MishapRun implements AutoCloseable {
         chain.close();
     }
 
-    private List<String> violations(final Books books) throws IOException {
+    private List<String> violations(final ChainLedgerTotals books) throws IOException {
         return LivenessJudge.violations(
                 customers.claims(), books, withdrawal -> chain.balance(withdrawal.address(), withdrawal.asset()));
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,7 +12,7 @@ final class OperatorFee implements Mishap {
     private static final long ACCOUNT = 1_001;
     private static final String GAS_PRICE = "effectiveGasPrice";
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final EvmChain chain;
 
     OperatorFee(final Stage stage) throws IOException {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.mishap;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public record Reconciliations(RunningExchange exchange) {
 
     private long newest() {
         try {
-            return new Database(exchange).number("SELECT coalesce(max(run_id), 0) FROM reconciliation_runs");
+            return new LedgerQueries(exchange).number("SELECT coalesce(max(run_id), 0) FROM reconciliation_runs");
         } catch (final SQLException ex) {
             throw new IllegalStateException("the reconciliations cannot be read: " + ex.getMessage(), ex);
         }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.Responder;
@@ -27,7 +27,7 @@ final class RefusedRecipient implements Mishap {
 
     private static final int HONEST_WITHDRAWALS = 4;
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final EvmChain chain;
     private final List<Withdrawal> refused;
     private final Set<String> refusedTransactions = new CopyOnWriteArraySet<>();
@@ -69,7 +69,7 @@ final class RefusedRecipient implements Mishap {
     }
 
     @Override
-    public List<String> harm(final Books books) throws IOException {
+    public List<String> harm(final ChainLedgerTotals books) throws IOException {
         final List<String> harm = new ArrayList<>();
         for (final Withdrawal withdrawal : refused) {
             offerElsewhere(withdrawal);
@@ -77,7 +77,7 @@ final class RefusedRecipient implements Mishap {
         chain.node().mine(1);
         for (final Withdrawal withdrawal : refused) {
             final long paid = chain.balance(withdrawal.address(), coin);
-            if (paid > (Books.REFUNDED.equals(books.status(withdrawal)) ? 0 : withdrawal.amount())) {
+            if (paid > (ChainLedgerTotals.REFUNDED.equals(books.status(withdrawal)) ? 0 : withdrawal.amount())) {
                 harm.add(withdrawal + " is " + books.status(withdrawal) + ", but another node has paid it " + paid);
             }
         }

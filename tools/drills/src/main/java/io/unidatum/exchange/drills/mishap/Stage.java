@@ -19,12 +19,12 @@ record Stage(RunningExchange exchange, PublicKeys keys, String name, int number)
     private static final int FIRST_ASSET_ID = 11;
     private static final int REPLACE_AFTER_S = 10;
 
-    Asset coin() {
-        return new Asset(FIRST_ASSET_ID + 2 * number, "COIN" + letter(), false);
+    MishapAsset coin() {
+        return new MishapAsset(FIRST_ASSET_ID + 2 * number, "COIN" + letter(), false);
     }
 
-    Asset token() {
-        return new Asset(FIRST_ASSET_ID + 2 * number + 1, "TOKEN" + letter(), true);
+    MishapAsset token() {
+        return new MishapAsset(FIRST_ASSET_ID + 2 * number + 1, "TOKEN" + letter(), true);
     }
 
     /** Adds a network with the settings that all types share, but without assets. */
@@ -40,7 +40,7 @@ record Stage(RunningExchange exchange, PublicKeys keys, String name, int number)
     }
 
     /** Creates an asset, enables its withdrawals, and adds it to a network. */
-    ObjectNode addAsset(final ObjectNode network, final Asset asset) {
+    ObjectNode addAsset(final ObjectNode network, final MishapAsset asset) {
         exchange.run(0, "admin", "create-asset", Integer.toString(asset.id()), asset.name());
         exchange.run(0, "admin", "withdrawal-rules", asset.name(), "--fee", "0.01", "--minimum", "0.1", "--enable");
         return network.withArrayProperty("assets")

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.Asset.ONE;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,7 +12,7 @@ final class SystemTransfers implements Mishap {
     private static final String BRIDGE = "0x%040x".formatted(0x64);
     private static final int STRANGERS = 3;
 
-    private final Asset coin;
+    private final MishapAsset coin;
     private final EvmChain chain;
 
     SystemTransfers(final Stage stage) throws IOException {

@@ -27,8 +27,8 @@ final class Clients {
     private final Customer trader;
 
     private final Customer broker;
-    private final BinaryOrders binary;
-    private final FixOrders fix;
+    private final BinaryOrderActivity binary;
+    private final FixOrderActivity fix;
 
     Clients(final Vertx vertx, final ProbeOptions options) throws Exception {
         final String host = options.url.getHost();
@@ -42,22 +42,22 @@ final class Clients {
         broker = operator.openAccount("USD", BUDGET_USD);
         trader = operator.openAccount("USD", BUDGET_USD);
 
-        binary = new BinaryOrders(trader, new GatewayAddress(host, options.binaryPort), tls);
-        fix = new FixOrders(broker, options.addresses(options.fixPort), tls);
-        loops.add(new ActivityLoop(RestOrders.NAME, new RestOrders(RestOrders.NAME, trader), ORDER_PAUSE));
-        loops.add(new ActivityLoop(BinaryOrders.NAME, binary, ORDER_PAUSE));
-        loops.add(new ActivityLoop(FixOrders.NAME, fix, FIX_PAUSE));
+        binary = new BinaryOrderActivity(trader, new GatewayAddress(host, options.binaryPort), tls);
+        fix = new FixOrderActivity(broker, options.addresses(options.fixPort), tls);
+        loops.add(new ActivityLoop(RestOrderActivity.NAME, new RestOrderActivity(RestOrderActivity.NAME, trader), ORDER_PAUSE));
+        loops.add(new ActivityLoop(BinaryOrderActivity.NAME, binary, ORDER_PAUSE));
+        loops.add(new ActivityLoop(FixOrderActivity.NAME, fix, FIX_PAUSE));
         if (options.mail != null) {
-            loops.add(new ActivityLoop("login", new Logins(api, new Mailbox(vertx, options.mail)), SLOW_PAUSE));
+            loops.add(new ActivityLoop("login", new LoginActivity(api, new Mailbox(vertx, options.mail)), SLOW_PAUSE));
         }
         if (options.chain != null) {
             final EthereumDevnet chain = EthereumDevnet.at(options.chain);
-            operator.enableWithdrawals(Deposits.ASSET);
-            loops.add(new ActivityLoop("deposit", new Deposits(broker, chain), SLOW_PAUSE));
-            loops.add(new ActivityLoop("withdrawal", new Withdrawals(broker, chain), SLOW_PAUSE));
+            operator.enableWithdrawals(DepositActivity.ASSET);
+            loops.add(new ActivityLoop("deposit", new DepositActivity(broker, chain), SLOW_PAUSE));
+            loops.add(new ActivityLoop("withdrawal", new WithdrawalActivity(broker, chain), SLOW_PAUSE));
         }
         if (options.webhook != null) {
-            loops.add(new ActivityLoop(Webhooks.NAME, new Webhooks(vertx, broker, options.webhook), SLOW_PAUSE));
+            loops.add(new ActivityLoop(WebhookActivity.NAME, new WebhookActivity(vertx, broker, options.webhook), SLOW_PAUSE));
         }
     }
 

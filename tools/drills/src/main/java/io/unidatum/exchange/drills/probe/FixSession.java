@@ -118,7 +118,7 @@ final class FixSession extends ApplicationAdapter {
     }
 
     private void serve(final InetSocketAddress address, final SSLContext tls) {
-        try (FixConnection connection = new FixConnection()) {
+        try (ProbeFixConnection connection = new ProbeFixConnection()) {
             connection.connect(address, tls);
             session.setResponder(connection);
             while (session.hasResponder()) {

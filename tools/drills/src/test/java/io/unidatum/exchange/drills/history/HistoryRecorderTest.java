@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HistoryRecorderTest {
-    private static final Request ORDER = Request.limit("ab", "c-1", "DEC/USD", "buy", "GTC", 100, 5);
-    private static final Response ACCEPTED =
-            Response.written(7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
+    private static final RecordedRequest ORDER = RecordedRequest.limit("ab", "c-1", "DEC/USD", "buy", "GTC", 100, 5);
+    private static final RecordedResponse ACCEPTED =
+            RecordedResponse.written(7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
 
     @TempDir
     private Path folder;
@@ -29,12 +29,12 @@ class HistoryRecorderTest {
     void shouldReadBackWhatWasRecorded() throws IOException {
         try (HistoryRecorder recorder = HistoryRecorder.create(file())) {
             final Invocation first = recorder.invoke("a", "gateway", 1001, ORDER);
-            final Invocation second = recorder.invoke("b", "gateway-1", 1001, Request.cancel("cd", 17));
-            final Invocation third = recorder.invoke("b", "sbe", 1002, Request.readBalance(9));
-            recorder.invoke("c", "sbe", 1002, Request.amend("ef", 17, 0, 4));
+            final Invocation second = recorder.invoke("b", "gateway-1", 1001, RecordedRequest.cancel("cd", 17));
+            final Invocation third = recorder.invoke("b", "sbe", 1002, RecordedRequest.readBalance(9));
+            recorder.invoke("c", "sbe", 1002, RecordedRequest.amend("ef", 17, 0, 4));
             second.failed("409 ORDER_CLOSED");
             first.ok(ACCEPTED);
-            third.ok(Response.balances(10, List.of(new SeenBalance("USD", 5, 1))));
+            third.ok(RecordedResponse.balances(10, List.of(new SeenBalance("USD", 5, 1))));
             assertThat(recorder.inFlight()).isEqualTo(1);
         }
         final List<Operation> operations = HistoryFile.read(file());

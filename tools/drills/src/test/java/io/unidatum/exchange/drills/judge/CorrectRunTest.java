@@ -31,7 +31,7 @@ class CorrectRunTest {
     }
 
     private static void check(final RandomRun run) {
-        final Witness witness = Witness.verify(run.operations(), run.journal());
+        final JournalOrderCheck witness = JournalOrderCheck.verify(run.operations(), run.journal());
         assertThat(witness.violations()).isEmpty();
         assertThat(AccountSearch.run(run.operations(), run.journal(), witness.effects(), MAX_STEPS, MAX_DURATION))
                 .allMatch(result -> result.finding().isLinearizable());

@@ -2,16 +2,16 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.RequestIds;
-import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.JournalEvent.Half;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
 import io.unidatum.exchange.drills.linearizability.AccountSearch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class HandmadeRun {
     private static final long FUNDS = 1_000;
 
     private final List<Operation> operations = new ArrayList<>();
-    private final List<JournalCommand> journal = new ArrayList<>();
+    private final List<JournaledCommand> journal = new ArrayList<>();
     private final long[][] funds = {{FUNDS, 0, FUNDS, 0}, {FUNDS, 0, FUNDS, 0}};
     private final List<long[]> open = new ArrayList<>();
     private final Set<Long> cancelled = new TreeSet<>();
@@ -43,10 +43,10 @@ final class HandmadeRun {
             events.add(new JournalEvent.BalanceSet(++sequence, "", account, 1, FUNDS, FUNDS, 0));
             events.add(new JournalEvent.BalanceSet(++sequence, "", account, 2, FUNDS, FUNDS, 0));
         }
-        journal.add(new JournalCommand("", events));
+        journal.add(new JournaledCommand("", events));
     }
 
-    List<JournalCommand> journal() {
+    List<JournaledCommand> journal() {
         return journal;
     }
 
@@ -95,13 +95,13 @@ final class HandmadeRun {
             events.add(new JournalEvent.Traded(
                     ++sequence, trades, 1, PRICE, quantity, half(makerId, maker[2]), half(orderId, account)));
         }
-        journal.add(new JournalCommand(id, events));
+        journal.add(new JournaledCommand(id, events));
         add(
                 fromMs,
                 toMs,
                 account,
-                Request.limit(id, "", "DEC/USD", side, "GTC", PRICE, quantity),
-                Response.written(first, sequence, seen(orderId), fills));
+                RecordedRequest.limit(id, "", "DEC/USD", side, "GTC", PRICE, quantity),
+                RecordedResponse.written(first, sequence, seen(orderId), fills));
     }
 
     void cancel(final long fromMs, final long toMs, final long account, final long orderId) {
@@ -113,7 +113,7 @@ final class HandmadeRun {
         cancelled.add(orderId);
         final long[] mine = funds(account);
         final int at = order[3] == 1 ? 2 : 0;
-        journal.add(new JournalCommand(
+        journal.add(new JournaledCommand(
                 id,
                 List.of(new JournalEvent.Cancelled(
                         ++sequence, id, orderId, account, leaves, false, mine[at], mine[at + 1]))));
@@ -121,8 +121,8 @@ final class HandmadeRun {
                 fromMs,
                 toMs,
                 account,
-                Request.cancel(id, orderId),
-                Response.written(sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
+                RecordedRequest.cancel(id, orderId),
+                RecordedResponse.written(sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
     }
 
     void amend(final long fromMs, final long toMs, final long account, final long orderId, final long quantity) {
@@ -133,7 +133,7 @@ final class HandmadeRun {
         order[0] = leaves;
         final long[] mine = funds(account);
         final int at = order[3] == 1 ? 2 : 0;
-        journal.add(new JournalCommand(
+        journal.add(new JournaledCommand(
                 id,
                 List.of(new JournalEvent.Amended(
                         ++sequence, id, orderId, account, PRICE, leaves, quantity, mine[at], mine[at + 1]))));
@@ -141,18 +141,18 @@ final class HandmadeRun {
                 fromMs,
                 toMs,
                 account,
-                Request.amend(id, orderId, 0, quantity),
-                Response.written(sequence, sequence, seen(orderId), List.of()));
+                RecordedRequest.amend(id, orderId, 0, quantity),
+                RecordedResponse.written(sequence, sequence, seen(orderId), List.of()));
     }
 
     void refusedCancel(final long fromMs, final long toMs, final long account, final long orderId) {
-        add(fromMs, toMs, account, Request.cancel(nextRequestId(), orderId), null);
+        add(fromMs, toMs, account, RecordedRequest.cancel(nextRequestId(), orderId), null);
         refuse(operations.size(), "404 UNKNOWN_ORDER");
     }
 
     /** Records a read of one order at the latest sequence. */
     void readOrder(final long fromMs, final long toMs, final long account, final long orderId) {
-        add(fromMs, toMs, account, Request.readOrder(orderId, 0), Response.orders(sequence, List.of(seen(orderId))));
+        add(fromMs, toMs, account, RecordedRequest.readOrder(orderId, 0), RecordedResponse.orders(sequence, List.of(seen(orderId))));
     }
 
     void readOpenOrders(final long fromMs, final long toMs, final long account) {
@@ -162,7 +162,7 @@ final class HandmadeRun {
                 seen.add(seen(i + 1L));
             }
         }
-        add(fromMs, toMs, account, Request.readOpenOrders(0), Response.orders(sequence, seen));
+        add(fromMs, toMs, account, RecordedRequest.readOpenOrders(0), RecordedResponse.orders(sequence, seen));
     }
 
     void readBalance(final long fromMs, final long toMs, final long account) {
@@ -171,8 +171,8 @@ final class HandmadeRun {
                 fromMs,
                 toMs,
                 account,
-                Request.readBalance(0),
-                Response.balances(
+                RecordedRequest.readBalance(0),
+                RecordedResponse.balances(
                         sequence,
                         List.of(new SeenBalance("DEC", now[0], now[1]), new SeenBalance("USD", now[2], now[3]))));
     }
@@ -185,9 +185,9 @@ final class HandmadeRun {
 
     void byGateway(final int id, final String gateway, final long minSequence) {
         change(id, old -> {
-            final Request request = old.request();
-            final Request demanding =
-                    new Request(request.kind(), "", request.orderId(), "", "", "", "", "", 0, 0, minSequence);
+            final RecordedRequest request = old.request();
+            final RecordedRequest demanding =
+                    new RecordedRequest(request.kind(), "", request.orderId(), "", "", "", "", "", 0, 0, minSequence);
             return copy(old, gateway, demanding, old.invokedNs(), old.completedNs(), old.outcome(), "", old.response());
         });
     }
@@ -250,7 +250,7 @@ final class HandmadeRun {
     void spoilRemaining(final int id, final long remaining) {
         changeResponse(id, old -> {
             final SeenOrder order = old.order();
-            return new Response(
+            return new RecordedResponse(
                     old.sequence(),
                     old.firstSequence(),
                     List.of(new SeenOrder(order.orderId(), order.status(), order.filled(), remaining)),
@@ -261,19 +261,19 @@ final class HandmadeRun {
     }
 
     void spoilBalance(final int id) {
-        changeResponse(id, old -> Response.balances(old.sequence(), List.of(new SeenBalance("DEC", 1, 1))));
+        changeResponse(id, old -> RecordedResponse.balances(old.sequence(), List.of(new SeenBalance("DEC", 1, 1))));
     }
 
     void spoilTradeId(final int id, final long tradeId) {
         changeResponse(
                 id,
-                old -> Response.written(
+                old -> RecordedResponse.written(
                         old.firstSequence(), old.sequence(), old.order(), List.of(new SeenTrade(tradeId, PRICE, 2))));
     }
 
     void repeatTrade() {
-        final JournalCommand command = journal.get(2);
-        journal.add(new JournalCommand("", List.of(command.events().get(1))));
+        final JournaledCommand command = journal.get(2);
+        journal.add(new JournaledCommand("", List.of(command.events().get(1))));
     }
 
     void repeatLastCommand() {
@@ -284,7 +284,7 @@ final class HandmadeRun {
     void placeAgain(final int id) {
         final JournalEvent.Accepted old =
                 (JournalEvent.Accepted) journal.get(id).events().get(0);
-        journal.add(new JournalCommand(
+        journal.add(new JournaledCommand(
                 old.requestId(),
                 List.of(new JournalEvent.Accepted(
                         ++sequence,
@@ -302,13 +302,13 @@ final class HandmadeRun {
 
     void creditInSilence(final long account, final long amount) {
         final long[] now = funds(account);
-        journal.add(new JournalCommand(
+        journal.add(new JournaledCommand(
                 "", List.of(new JournalEvent.BalanceSet(++sequence, "", account, 1, 0, now[0] + amount, now[1]))));
     }
 
     Set<Violation.Kind> kinds() {
         final Set<Violation.Kind> kinds = new TreeSet<>();
-        Witness.verify(operations, new Journal(journal, ""))
+        JournalOrderCheck.verify(operations, new Journal(journal, ""))
                 .violations()
                 .forEach(violation -> kinds.add(violation.kind()));
         return kinds;
@@ -317,13 +317,13 @@ final class HandmadeRun {
     boolean isLinearizable() {
         final Journal whole = new Journal(journal, "");
         return AccountSearch.run(
-                        operations, whole, Witness.verify(operations, whole).effects(), 100_000, Duration.ofSeconds(10))
+                        operations, whole, JournalOrderCheck.verify(operations, whole).effects(), 100_000, Duration.ofSeconds(10))
                 .stream()
                 .allMatch(result -> result.finding().isLinearizable());
     }
 
     private void add(
-            final long fromMs, final long toMs, final long account, final Request request, final Response response) {
+            final long fromMs, final long toMs, final long account, final RecordedRequest request, final RecordedResponse response) {
         operations.add(new Operation(
                 operations.size() + 1L,
                 "client",
@@ -338,7 +338,7 @@ final class HandmadeRun {
                 response));
     }
 
-    private void changeResponse(final int id, final UnaryOperator<Response> change) {
+    private void changeResponse(final int id, final UnaryOperator<RecordedResponse> change) {
         change(
                 id,
                 old -> copy(
@@ -359,12 +359,12 @@ final class HandmadeRun {
     private static Operation copy(
             final Operation old,
             final String gateway,
-            final Request request,
+            final RecordedRequest request,
             final long fromMs,
             final long toMs,
             final Outcome outcome,
             final String code,
-            final Response response) {
+            final RecordedResponse response) {
         return new Operation(
                 old.id(), old.client(), gateway, old.account(), request, fromMs, toMs, 0, outcome, code, response);
     }

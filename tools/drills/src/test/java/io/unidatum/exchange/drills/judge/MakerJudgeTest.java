@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
 import io.unidatum.exchange.drills.load.MakerRecord;
 import io.unidatum.exchange.drills.load.MakerRecord.Ending;
 import io.unidatum.exchange.drills.load.MakerRecord.Fill;
@@ -26,7 +26,7 @@ class MakerJudgeTest {
     private static final long BID = 1;
     private static final long ASK = 2;
 
-    private final List<JournalCommand> journal = new ArrayList<>(List.of(
+    private final List<JournaledCommand> journal = new ArrayList<>(List.of(
             command(new JournalEvent.Other(1, "", "Genesis")),
             command(accepted(2, BID, MAKER, TAG)),
             command(
@@ -136,8 +136,8 @@ class MakerJudgeTest {
         return verdict.violations();
     }
 
-    private static JournalCommand command(final JournalEvent... events) {
-        return JournalCommand.of(List.of(events));
+    private static JournaledCommand command(final JournalEvent... events) {
+        return JournaledCommand.of(List.of(events));
     }
 
     private static JournalEvent accepted(

@@ -2,9 +2,9 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.RequestIds;
-import io.unidatum.exchange.drills.history.Response;
 import io.unidatum.exchange.drills.journal.Journal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,17 +65,17 @@ public final class RandomRun {
                     id,
                     account,
                     gateway,
-                    Request.limit(requestId, name, "DEC/USD", side, force, SmallMarket.PRICE, 1 + random.nextInt(9)));
+                    RecordedRequest.limit(requestId, name, "DEC/USD", side, force, SmallMarket.PRICE, 1 + random.nextInt(9)));
         } else if (draw < 55) {
-            write(id, account, gateway, Request.cancel(requestId, orderId));
+            write(id, account, gateway, RecordedRequest.cancel(requestId, orderId));
         } else if (draw < 65) {
-            write(id, account, gateway, Request.amend(requestId, orderId, 0, 1 + random.nextInt(12)));
+            write(id, account, gateway, RecordedRequest.amend(requestId, orderId, 0, 1 + random.nextInt(12)));
         } else {
             read(id, account, gateway, draw, orderId);
         }
     }
 
-    private void write(final int id, final long account, final String gateway, final Request request) {
+    private void write(final int id, final long account, final String gateway, final RecordedRequest request) {
         final long invokedNs = nowNs - random.nextInt((int) overlapNs);
         final long completedNs = nowNs + random.nextInt((int) overlapNs);
         final int fate = random.nextInt(100);
@@ -94,8 +94,8 @@ public final class RandomRun {
         } else if (result.reject() != null) {
             add(id, account, gateway, request, invokedNs, completedNs, Outcome.FAILED, result.reject(), null);
         } else {
-            final Response response =
-                    Response.written(result.firstSequence(), market.lastSequence(), result.order(), result.trades());
+            final RecordedResponse response =
+                    RecordedResponse.written(result.firstSequence(), market.lastSequence(), result.order(), result.trades());
             add(id, account, gateway, request, invokedNs, completedNs, Outcome.OK, "", response);
         }
     }
@@ -115,17 +115,17 @@ public final class RandomRun {
         final long minSequence = told.isEmpty() || random.nextBoolean() ? 0 : told.get(random.nextInt(told.size()));
         final long view = market.boundary(Math.max(floor, minSequence), random);
         gatewayReached.put(gateway, view);
-        final Response response;
-        final Request request;
+        final RecordedResponse response;
+        final RecordedRequest request;
         if (draw < 75) {
-            request = Request.readOrder(orderId, minSequence);
+            request = RecordedRequest.readOrder(orderId, minSequence);
             response = market.orderAt(orderId, view);
         } else if (draw < 90) {
-            request = Request.readOpenOrders(minSequence);
-            response = Response.orders(view, market.openAt(account, view));
+            request = RecordedRequest.readOpenOrders(minSequence);
+            response = RecordedResponse.orders(view, market.openAt(account, view));
         } else {
-            request = Request.readBalance(minSequence);
-            response = Response.balances(view, market.balancesAt(account, view));
+            request = RecordedRequest.readBalance(minSequence);
+            response = RecordedResponse.balances(view, market.balancesAt(account, view));
         }
         add(
                 id,
@@ -143,12 +143,12 @@ public final class RandomRun {
             final int id,
             final long account,
             final String gateway,
-            final Request request,
+            final RecordedRequest request,
             final long invokedNs,
             final long completedNs,
             final Outcome outcome,
             final String code,
-            final Response response) {
+            final RecordedResponse response) {
         final Operation operation = new Operation(
                 id,
                 "client-" + random.nextInt(3),

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.history.Kind;
-import io.unidatum.exchange.drills.history.Request;
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedRequest;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.SeenBalance;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.JournalEvent.Half;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ final class SmallMarket {
     private static final int DEC = 1;
     private static final int USD = 2;
 
-    private final List<JournalCommand> commands = new ArrayList<>();
+    private final List<JournaledCommand> commands = new ArrayList<>();
     private final Map<Long, Order> orders = new LinkedHashMap<>();
     private final Map<Long, List<Order>> byAccount = new TreeMap<>();
     private final Set<Order> book = new LinkedHashSet<>();
@@ -80,11 +80,11 @@ final class SmallMarket {
         return ends.get(random.nextInt(ends.size()));
     }
 
-    Response orderAt(final long orderId, final long view) {
+    RecordedResponse orderAt(final long orderId, final long view) {
         final var entry = orders.get(orderId).history.floorEntry(view);
         return entry == null
-                ? Response.orders(0, List.of())
-                : Response.orders(entry.getKey(), List.of(entry.getValue()));
+                ? RecordedResponse.orders(0, List.of())
+                : RecordedResponse.orders(entry.getKey(), List.of(entry.getValue()));
     }
 
     List<SeenOrder> openAt(final long account, final long view) {
@@ -100,7 +100,7 @@ final class SmallMarket {
         return List.of(new SeenBalance("DEC", at[0], at[1]), new SeenBalance("USD", at[2], at[3]));
     }
 
-    Result execute(final long account, final Request request) {
+    Result execute(final long account, final RecordedRequest request) {
         requestId = request.requestId();
         final long first = sequence + 1;
         final List<SeenTrade> trades = new ArrayList<>();
@@ -130,7 +130,7 @@ final class SmallMarket {
         return new Result(null, first, order.seen(), trades);
     }
 
-    private Order place(final long account, final Request request, final List<SeenTrade> trades) {
+    private Order place(final long account, final RecordedRequest request, final List<SeenTrade> trades) {
         final Order order = new Order(orders.size() + 1L, account, request);
         orders.put(order.id, order);
         byAccount.computeIfAbsent(account, key -> new ArrayList<>()).add(order);
@@ -273,7 +273,7 @@ final class SmallMarket {
     }
 
     private void end() {
-        commands.add(new JournalCommand(requestId, List.copyOf(events)));
+        commands.add(new JournaledCommand(requestId, List.copyOf(events)));
         events = new ArrayList<>();
         requestId = "";
     }
@@ -288,7 +288,7 @@ final class SmallMarket {
         private long filled;
         private String status = "new";
 
-        private Order(final long id, final long account, final Request request) {
+        private Order(final long id, final long account, final RecordedRequest request) {
             this.id = id;
             this.account = account;
             name = request.clientOrderId();

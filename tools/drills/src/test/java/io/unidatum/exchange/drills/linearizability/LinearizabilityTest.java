@@ -43,7 +43,7 @@ class LinearizabilityTest {
     void shouldAgreeWithTryingEveryOrder() {
         Property.tries(4000).check(seeds(), seed -> {
             final List<Entry<Op>> entries = random(new Random(seed));
-            final Finding finding = Linearizability.check(new Register(), entries, MAX_STEPS, MAX_NS);
+            final SearchResult finding = Linearizability.check(new Register(), entries, MAX_STEPS, MAX_NS);
             assertThat(finding.isLinearizable()).as("%s", entries).isEqualTo(anyOrder(entries, new ArrayList<>(), 0));
             if (finding.isLinearizable()) {
                 assertThat(isAllowed(entries, finding.order())).isTrue();
@@ -82,12 +82,12 @@ class LinearizabilityTest {
         }
         entries.add(read(99, 101, 110));
         assertThat(Linearizability.check(new Register(), entries, 1_000, MAX_NS).verdict())
-                .isEqualTo(Finding.Verdict.UNDECIDED);
+                .isEqualTo(SearchResult.Verdict.UNDECIDED);
     }
 
     @Test
     void shouldTellHowFarItCame() {
-        final Finding finding = Linearizability.check(
+        final SearchResult finding = Linearizability.check(
                 new Register(),
                 List.of(write(1, 0, 10), read(1, 11, 20), read(5, 21, 30), write(2, 31, 40)),
                 MAX_STEPS,

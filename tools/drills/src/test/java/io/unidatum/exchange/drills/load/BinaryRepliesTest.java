@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.binary.BinaryFailure;
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +24,8 @@ class BinaryRepliesTest {
 
     @Test
     void shouldCountAnAmendmentAsRevokedByTheNext() {
-        final BinaryReplies.Outcome first = send(ACCOUNT, Request.amend("", 17, 100, 0));
-        final BinaryReplies.Outcome second = send(ACCOUNT, Request.amend("", 17, 101, 0));
+        final BinaryReplies.Outcome first = send(ACCOUNT, RecordedRequest.amend("", 17, 100, 0));
+        final BinaryReplies.Outcome second = send(ACCOUNT, RecordedRequest.amend("", 17, 101, 0));
 
         assertThat(withoutEffect(first)).isEqualTo(REVOKED);
         assertThat(withoutEffect(second)).isEqualTo(REFUSED);
@@ -34,9 +34,9 @@ class BinaryRepliesTest {
     @Test
     void shouldCountAnOrderThatNothingHasUndoneAsRefused() {
         final BinaryReplies.Outcome order = order("a");
-        send(ACCOUNT, Request.cancel("", "b"));
-        send(ACCOUNT, Request.cancel("", 17));
-        send(ACCOUNT + 1, Request.cancel("", "a"));
+        send(ACCOUNT, RecordedRequest.cancel("", "b"));
+        send(ACCOUNT, RecordedRequest.cancel("", 17));
+        send(ACCOUNT + 1, RecordedRequest.cancel("", "a"));
 
         assertThat(withoutEffect(order)).isEqualTo(REFUSED);
     }
@@ -55,16 +55,16 @@ class BinaryRepliesTest {
 
     private BinaryReplies.Outcome cancelledOrder(final String clientOrderId) {
         final BinaryReplies.Outcome order = order(clientOrderId);
-        send(ACCOUNT, Request.cancel("", clientOrderId));
+        send(ACCOUNT, RecordedRequest.cancel("", clientOrderId));
         return order;
     }
 
     private BinaryReplies.Outcome order(final String clientOrderId) {
-        return send(ACCOUNT, Request.limit("", clientOrderId, "DEC/USD", "buy", "GTC", 100, 1));
+        return send(ACCOUNT, RecordedRequest.limit("", clientOrderId, "DEC/USD", "buy", "GTC", 100, 1));
     }
 
-    private BinaryReplies.Outcome send(final long account, final Request request) {
-        return replies.expect(new Call(account, 0, "", request, null));
+    private BinaryReplies.Outcome send(final long account, final RecordedRequest request) {
+        return replies.expect(new LoadCall(account, 0, "", request, null));
     }
 
     private static String withoutEffect(final BinaryReplies.Outcome outcome) {
@@ -74,7 +74,7 @@ class BinaryRepliesTest {
     private static String fail(
             final BinaryReplies.Outcome outcome, final BinaryFailure failure, final RejectCode code) {
         outcome.onFailure(failure, code);
-        final Reply reply = outcome.reply.join();
+        final AttemptResult reply = outcome.reply.join();
         return reply.result() + " " + reply.code();
     }
 }

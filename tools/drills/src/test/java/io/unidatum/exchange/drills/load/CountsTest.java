@@ -9,12 +9,12 @@ class CountsTest {
 
     @Test
     void shouldReportOnlyTheErrorsSinceTheyWereCleared() {
-        complete(Reply.Result.REFUSED, "503 NO_LEADER");
+        complete(AttemptResult.Result.REFUSED, "503 NO_LEADER");
         counts.clearErrors();
-        complete(Reply.Result.REFUSED, "503 NO_LEADER");
-        complete(Reply.Result.REJECTED, "409 ORDER_CLOSED");
+        complete(AttemptResult.Result.REFUSED, "503 NO_LEADER");
+        complete(AttemptResult.Result.REJECTED, "409 ORDER_CLOSED");
         counts.retried("504 IN_DOUBT");
-        complete(Reply.Result.IN_DOUBT, "504 IN_DOUBT");
+        complete(AttemptResult.Result.IN_DOUBT, "504 IN_DOUBT");
 
         assertThat(counts.errors())
                 .containsExactly(
@@ -24,8 +24,8 @@ class CountsTest {
         assertThat(counts.refusals()).containsEntry("503 NO_LEADER", 2);
     }
 
-    private void complete(final Reply.Result result, final String code) {
+    private void complete(final AttemptResult.Result result, final String code) {
         counts.sent();
-        counts.completed(Reply.without(result, code), result == Reply.Result.IN_DOUBT);
+        counts.completed(AttemptResult.without(result, code), result == AttemptResult.Result.IN_DOUBT);
     }
 }

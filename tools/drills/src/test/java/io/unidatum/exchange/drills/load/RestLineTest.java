@@ -13,14 +13,14 @@ class RestLineTest {
                         201,
                         "{\"order_id\":\"17\",\"status\":\"new\",\"filled_quantity\":\"0\","
                                 + "\"remaining_quantity\":\"5\",\"sequence\":9}"))
-                .isEqualTo(Reply.Result.ACCEPTED);
-        assertThat(result(503, "{}")).isEqualTo(Reply.Result.REFUSED);
-        assertThat(result(422, "{}")).isEqualTo(Reply.Result.REJECTED);
-        assertThat(result(504, "{}")).isEqualTo(Reply.Result.IN_DOUBT);
-        assertThat(result(500, "{}")).isEqualTo(Reply.Result.IN_DOUBT);
+                .isEqualTo(AttemptResult.Result.ACCEPTED);
+        assertThat(result(503, "{}")).isEqualTo(AttemptResult.Result.REFUSED);
+        assertThat(result(422, "{}")).isEqualTo(AttemptResult.Result.REJECTED);
+        assertThat(result(504, "{}")).isEqualTo(AttemptResult.Result.IN_DOUBT);
+        assertThat(result(500, "{}")).isEqualTo(AttemptResult.Result.IN_DOUBT);
     }
 
-    private static Reply.Result result(final int status, final String body) {
+    private static AttemptResult.Result result(final int status, final String body) {
         return RestLine.reply(Kind.NEW, status, body.getBytes(StandardCharsets.US_ASCII))
                 .result();
     }

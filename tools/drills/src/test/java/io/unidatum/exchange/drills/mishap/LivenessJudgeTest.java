@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LivenessJudgeTest {
-    private static final Asset COIN = new Asset(11, "COIN", false);
+    private static final MishapAsset COIN = new MishapAsset(11, "COIN", false);
     private static final long AMOUNT = 500;
 
     private final Claims claims = new Claims();
@@ -18,24 +18,24 @@ class LivenessJudgeTest {
     void shouldRequireAnHonestWithdrawalToBePaidOnce() throws IOException {
         claims.add(new Withdrawal(COIN, AMOUNT, "0xAB", false));
 
-        assertThat(withdrawal(Books.COMPLETED, AMOUNT)).isEmpty();
+        assertThat(withdrawal(ChainLedgerTotals.COMPLETED, AMOUNT)).isEmpty();
         assertThat(withdrawal("open", 0)).containsExactly("the honest withdrawal of 500 to 0xAB is open, on chain 0");
-        assertThat(withdrawal(Books.COMPLETED, 0)).hasSize(1);
-        assertThat(withdrawal(Books.COMPLETED, 2 * AMOUNT)).hasSize(1);
-        assertThat(withdrawal(Books.HELD, 0)).hasSize(1);
-        assertThat(withdrawal(Books.REFUNDED, 0)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.COMPLETED, 0)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.COMPLETED, 2 * AMOUNT)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.HELD, 0)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.REFUNDED, 0)).hasSize(1);
     }
 
     @Test
     void shouldExcuseARefusedWithdrawalOnlyIfItIsUnpaidAndHeldOrRefunded() throws IOException {
         claims.add(new Withdrawal(COIN, AMOUNT, "0xAB", true));
 
-        assertThat(withdrawal(Books.HELD, 0)).isEmpty();
-        assertThat(withdrawal(Books.REFUNDED, 0)).isEmpty();
-        assertThat(withdrawal(Books.COMPLETED, AMOUNT)).isEmpty();
+        assertThat(withdrawal(ChainLedgerTotals.HELD, 0)).isEmpty();
+        assertThat(withdrawal(ChainLedgerTotals.REFUNDED, 0)).isEmpty();
+        assertThat(withdrawal(ChainLedgerTotals.COMPLETED, AMOUNT)).isEmpty();
         assertThat(withdrawal("open", 0)).hasSize(1);
-        assertThat(withdrawal(Books.HELD, AMOUNT)).hasSize(1);
-        assertThat(withdrawal(Books.REFUNDED, AMOUNT)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.HELD, AMOUNT)).hasSize(1);
+        assertThat(withdrawal(ChainLedgerTotals.REFUNDED, AMOUNT)).hasSize(1);
     }
 
     @Test
@@ -53,7 +53,7 @@ class LivenessJudgeTest {
 
     @Test
     void shouldExcuseAPauseButNoHeldItemAfterAFreeze() throws IOException {
-        final Books books = new Books(Map.of(), Map.of(), List.of("a block"), List.of("a pause"));
+        final ChainLedgerTotals books = new ChainLedgerTotals(Map.of(), Map.of(), List.of("a block"), List.of("a pause"));
 
         assertThat(LivenessJudge.violations(claims, books, withdrawal -> 0)).containsExactly("a block", "a pause");
         claims.justifyPause();
@@ -61,11 +61,11 @@ class LivenessJudgeTest {
     }
 
     private List<String> withdrawal(final String status, final long paid) throws IOException {
-        final Books books = new Books(Map.of(), Map.of("0xab", status), List.of(), List.of());
+        final ChainLedgerTotals books = new ChainLedgerTotals(Map.of(), Map.of("0xab", status), List.of(), List.of());
         return LivenessJudge.violations(claims, books, withdrawal -> paid);
     }
 
     private List<String> credits(final Map<String, Long> credits) throws IOException {
-        return LivenessJudge.violations(claims, new Books(credits, Map.of(), List.of(), List.of()), withdrawal -> 0);
+        return LivenessJudge.violations(claims, new ChainLedgerTotals(credits, Map.of(), List.of(), List.of()), withdrawal -> 0);
     }
 }

@@ -13,12 +13,12 @@ import java.util.TreeMap;
  * Rebuilds orders and balances from a journal and collects any inconsistencies. Replay must start at the first event.
  * Not thread safe.
  */
-public final class Replay {
+public final class JournalReplay {
     private static final long FEE_ACCOUNT = 1;
     private static final long HOUSE_ACCOUNT = 2;
 
-    private final Map<Long, OrderState> orders = new HashMap<>();
-    private final Map<Long, Map<Long, OrderState>> openByAccount = new HashMap<>();
+    private final Map<Long, ReplayedOrder> orders = new HashMap<>();
+    private final Map<Long, Map<Long, ReplayedOrder>> openByAccount = new HashMap<>();
     private final Map<Long, Map<Integer, Balance>> balances = new HashMap<>();
     private final Map<Integer, String> assets = new HashMap<>();
     private final Map<Long, JournalEvent.InstrumentCreated> instruments = new HashMap<>();
@@ -34,26 +34,26 @@ public final class Replay {
         } else if (event instanceof JournalEvent.Traded trade) {
             trade(trade);
         } else if (event instanceof JournalEvent.Cancelled cancelled) {
-            final OrderState order = require(cancelled.orderId(), cancelled.sequence(), "was cancelled");
+            final ReplayedOrder order = require(cancelled.orderId(), cancelled.sequence(), "was cancelled");
             if (order != null) {
                 hold(order, cancelled.available(), cancelled.held());
                 end(order, cancelled.sequence(), cancelled.isExpired() ? "expired" : "cancelled");
             }
         } else if (event instanceof JournalEvent.Amended amended) {
-            final OrderState order = require(amended.orderId(), amended.sequence(), "was amended");
+            final ReplayedOrder order = require(amended.orderId(), amended.sequence(), "was amended");
             if (order != null) {
                 hold(order, amended.available(), amended.held());
                 order.change(amended.sequence(), amended.price(), amended.quantity(), amended.leaves());
             }
         } else if (event instanceof JournalEvent.Reduced reduced) {
-            final OrderState order = require(reduced.orderId(), reduced.sequence(), "was reduced");
+            final ReplayedOrder order = require(reduced.orderId(), reduced.sequence(), "was reduced");
             if (order != null) {
                 hold(order, reduced.available(), reduced.held());
                 order.change(
                         reduced.sequence(), order.price(), order.quantity() - reduced.quantity(), reduced.leaves());
             }
         } else if (event instanceof JournalEvent.Triggered triggered) {
-            final OrderState order = require(triggered.orderId(), triggered.sequence(), "was triggered");
+            final ReplayedOrder order = require(triggered.orderId(), triggered.sequence(), "was triggered");
             if (order != null) {
                 hold(order, triggered.available(), triggered.held());
                 order.change(triggered.sequence(), triggered.price(), order.quantity(), order.leaves());
@@ -75,17 +75,17 @@ public final class Replay {
     }
 
     /** An order by its id; null if it was never accepted. */
-    public OrderState order(final long orderId) {
+    public ReplayedOrder order(final long orderId) {
         return orders.get(orderId);
     }
 
     /** A live view of all orders that were ever accepted, by id. */
-    public Map<Long, OrderState> orders() {
+    public Map<Long, ReplayedOrder> orders() {
         return orders;
     }
 
     /** A live view of an account's open orders, by id. */
-    public Map<Long, OrderState> open(final long account) {
+    public Map<Long, ReplayedOrder> open(final long account) {
         return openByAccount.getOrDefault(account, Map.of());
     }
 
@@ -125,7 +125,7 @@ public final class Replay {
     }
 
     private void accept(final JournalEvent.Accepted accepted) {
-        final OrderState order = new OrderState(accepted);
+        final ReplayedOrder order = new ReplayedOrder(accepted);
         if (orders.putIfAbsent(accepted.orderId(), order) != null) {
             contradict(
                     Contradiction.Kind.DOUBLED,
@@ -158,7 +158,7 @@ public final class Replay {
     }
 
     private void fill(final JournalEvent.Traded trade, final Half half) {
-        final OrderState order = require(half.orderId(), trade.sequence(), "traded (trade " + trade.tradeId() + ")");
+        final ReplayedOrder order = require(half.orderId(), trade.sequence(), "traded (trade " + trade.tradeId() + ")");
         if (order == null) {
             return;
         }
@@ -174,8 +174,8 @@ public final class Replay {
         }
     }
 
-    private OrderState require(final long orderId, final long sequence, final String what) {
-        final OrderState order = orders.get(orderId);
+    private ReplayedOrder require(final long orderId, final long sequence, final String what) {
+        final ReplayedOrder order = orders.get(orderId);
         if (order == null || !order.isOpen()) {
             contradict(
                     order == null ? Contradiction.Kind.WRONG : Contradiction.Kind.RESURRECTED,
@@ -188,12 +188,12 @@ public final class Replay {
         return order;
     }
 
-    private void end(final OrderState order, final long sequence, final String status) {
+    private void end(final ReplayedOrder order, final long sequence, final String status) {
         order.close(sequence, status);
         open(order.accepted().account()).remove(order.accepted().orderId());
     }
 
-    private void hold(final OrderState order, final long available, final long held) {
+    private void hold(final ReplayedOrder order, final long available, final long held) {
         final JournalEvent.InstrumentCreated instrument =
                 instruments.get(order.accepted().instrumentId());
         if (instrument != null) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Trades, and waits for the fill's webhook. The audit also covers the account's other fills and its transfers. */
-final class Webhooks implements Activity {
+final class WebhookActivity implements Activity {
     static final String NAME = "webhook";
 
     private static final int NO_CONTENT = 204;
@@ -25,13 +25,13 @@ final class Webhooks implements Activity {
     private final String query = "run=" + UUID.randomUUID();
 
     private final Customer customer;
-    private final RestOrders orders;
+    private final RestOrderActivity orders;
     private final WebhookInbox inbox;
 
-    Webhooks(final Vertx vertx, final Customer customer, final ProbeOptions.Endpoint endpoint)
+    WebhookActivity(final Vertx vertx, final Customer customer, final ProbeOptions.Endpoint endpoint)
             throws IOException, InterruptedException {
         this.customer = customer;
-        orders = new RestOrders(NAME, customer);
+        orders = new RestOrderActivity(NAME, customer);
         final ObjectNode registration = RestApi.object().put("url", endpoint.url + "?" + query);
         final JsonNode webhook = customer.call(HttpMethod.POST, "/account/webhooks", registration.toString());
         inbox = new WebhookInbox(webhook.required("secret").asText());
@@ -71,10 +71,10 @@ final class Webhooks implements Activity {
         for (final JsonNode order : Customer.withStatus(customer.list("/orders"), "filled")) {
             due.add(WebhookInbox.fill(order.path("client_order_id").asText()));
         }
-        for (final String id : Customer.column(Deposits.credited(customer), "deposit_id")) {
+        for (final String id : Customer.column(DepositActivity.credited(customer), "deposit_id")) {
             due.add(WebhookInbox.deposit(id));
         }
-        for (final String id : Customer.column(customer.list(Withdrawals.PATH), "withdrawal_id")) {
+        for (final String id : Customer.column(customer.list(WithdrawalActivity.PATH), "withdrawal_id")) {
             due.add(WebhookInbox.withdrawal(id, "pending"));
             due.add(WebhookInbox.withdrawal(id, "completed"));
         }

@@ -6,10 +6,10 @@ import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Contradiction;
 import io.unidatum.exchange.drills.journal.Effect;
 import io.unidatum.exchange.drills.journal.Journal;
-import io.unidatum.exchange.drills.journal.JournalCommand;
 import io.unidatum.exchange.drills.journal.JournalEvent;
-import io.unidatum.exchange.drills.journal.OrderState;
-import io.unidatum.exchange.drills.journal.Replay;
+import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.drills.journal.JournaledCommand;
+import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +19,8 @@ import java.util.Map;
  * Uses the journal as the proposed total order of a history, and verifies it in one pass: every response must match the
  * journal, and the order must be consistent with real time. Not thread safe.
  */
-public final class Witness {
-    private final Replay replay = new Replay();
+public final class JournalOrderCheck {
+    private final JournalReplay replay = new JournalReplay();
     private final Map<String, Operation> writes = new HashMap<>();
     private final Map<Long, Effect> effects = new HashMap<>();
     private final List<Violation> violations = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class Witness {
     private final ReadCheck reads;
     private final OrderReadCheck orderReads;
 
-    private Witness(final List<Operation> operations) {
+    private JournalOrderCheck(final List<Operation> operations) {
         this.operations = operations;
         final ReadGuarantees promises = new ReadGuarantees(operations);
         reads = new ReadCheck(operations, promises, replay, violations);
@@ -41,8 +41,8 @@ public final class Witness {
     }
 
     /** Verifies a history against the complete journal. */
-    public static Witness verify(final List<Operation> operations, final Journal journal) {
-        final Witness witness = new Witness(operations);
+    public static JournalOrderCheck verify(final List<Operation> operations, final Journal journal) {
+        final JournalOrderCheck witness = new JournalOrderCheck(operations);
         witness.run(journal);
         return witness;
     }
@@ -57,12 +57,12 @@ public final class Witness {
     }
 
     /** The orders and balances at the journal's end. */
-    public Replay replay() {
+    public JournalReplay replay() {
         return replay;
     }
 
     private void run(final Journal journal) {
-        for (final JournalCommand command : journal.commands()) {
+        for (final JournaledCommand command : journal.commands()) {
             reads.before(command.firstSequence(), command.lastSequence());
             orderReads.before(command.firstSequence(), command.lastSequence());
             for (final JournalEvent event : command.events()) {
@@ -88,7 +88,7 @@ public final class Witness {
         }
     }
 
-    private void attribute(final Operation operation, final JournalCommand command) {
+    private void attribute(final Operation operation, final JournaledCommand command) {
         final Effect before = effects.get(operation.id());
         if (before != null) {
             violations.add(new Violation(
@@ -100,7 +100,7 @@ public final class Witness {
         effects.put(operation.id(), new Effect(operation, command, seen(operation.kind(), command)));
     }
 
-    private SeenOrder seen(final Kind kind, final JournalCommand command) {
+    private SeenOrder seen(final Kind kind, final JournaledCommand command) {
         for (final JournalEvent event : command.events()) {
             final long orderId;
             if (kind == Kind.NEW && event instanceof JournalEvent.Accepted accepted) {
@@ -112,7 +112,7 @@ public final class Witness {
             } else {
                 continue;
             }
-            final OrderState order = replay.order(orderId);
+            final ReplayedOrder order = replay.order(orderId);
             return order == null ? null : ReadCheck.seen(order);
         }
         return null;

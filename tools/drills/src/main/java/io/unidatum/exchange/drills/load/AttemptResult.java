@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Response;
+import io.unidatum.exchange.drills.history.RecordedResponse;
 
 /**
  * The result of one attempt.
@@ -8,7 +8,7 @@ import io.unidatum.exchange.drills.history.Response;
  * @param code the status and error code, or the transport error; empty if accepted.
  * @param response the response; null unless accepted.
  */
-record Reply(Result result, String code, Response response) {
+record AttemptResult(Result result, String code, RecordedResponse response) {
     /** The possible outcomes of an attempt. */
     enum Result {
         /** The write or read succeeded. */
@@ -24,12 +24,12 @@ record Reply(Result result, String code, Response response) {
     }
 
     /** Creates the reply for a successful attempt. */
-    static Reply accepted(final Response response) {
-        return new Reply(Result.ACCEPTED, "", response);
+    static AttemptResult accepted(final RecordedResponse response) {
+        return new AttemptResult(Result.ACCEPTED, "", response);
     }
 
     /** Creates the reply for a failed or in-doubt attempt. */
-    static Reply without(final Result result, final String code) {
-        return new Reply(result, code, null);
+    static AttemptResult without(final Result result, final String code) {
+        return new AttemptResult(result, code, null);
     }
 }

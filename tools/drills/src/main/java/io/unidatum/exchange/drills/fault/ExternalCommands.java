@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs external commands. */
-public final class Commands {
+public final class ExternalCommands {
     private static final long TIMEOUT_S = 20;
 
-    private Commands() {}
+    private ExternalCommands() {}
 
     /**
      * Runs a command whose arguments are separated by spaces.
@@ -61,7 +61,7 @@ public final class Commands {
      */
     static void compile(final String name, final Path result, final String options) {
         final Path source = result.resolveSibling(name + ".c");
-        try (InputStream text = Commands.class.getResourceAsStream(name + ".c")) {
+        try (InputStream text = ExternalCommands.class.getResourceAsStream(name + ".c")) {
             Files.createDirectories(source.getParent());
             Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
         } catch (final IOException ex) {

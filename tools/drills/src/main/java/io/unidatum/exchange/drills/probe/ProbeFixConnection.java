@@ -18,7 +18,7 @@ import quickfix.Responder;
  * A TLS connection for a QuickFIX/J session. That library's own initiator uses only the first address of a name, and
  * does not verify the name against the certificate.
  */
-final class FixConnection implements Responder, AutoCloseable {
+final class ProbeFixConnection implements Responder, AutoCloseable {
     private static final Pattern CHECKSUM = Pattern.compile("\\x0110=\\d{3}\\x01");
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int HANDSHAKE_TIMEOUT_MS = 3_000;

@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Prints a drill's progress messages and machine-readable figures. Thread safe. */
-final class Console {
+final class DrillConsole {
     private final String drill;
     private final long startNs = System.nanoTime();
     private final StringBuilder transcript = new StringBuilder();
 
-    Console(final String drill) {
+    DrillConsole(final String drill) {
         this.drill = drill;
     }
 

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Queries the ledger database. Each query opens a new connection, because the server may have been killed. */
-public final class Database {
+public final class LedgerQueries {
     private final RunningExchange exchange;
 
-    public Database(final RunningExchange exchange) {
+    public LedgerQueries(final RunningExchange exchange) {
         this.exchange = exchange;
     }
 

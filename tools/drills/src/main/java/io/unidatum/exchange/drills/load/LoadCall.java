@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
 
 /**
  * A request from one client of the load.
@@ -9,7 +9,7 @@ import io.unidatum.exchange.drills.history.Request;
  * @param key the idempotency key; null for a read.
  * @param target the order being placed or referred to, or null.
  */
-record Call(long account, int client, String key, Request request, AccountOrders.Known target) {
+record LoadCall(long account, int client, String key, RecordedRequest request, SharedOrders.Known target) {
     boolean isCommand() {
         return !request.kind().isRead();
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * Latency is measured from an order's scheduled time, so a pause in the exchange shows in every order that it delays.
  * Not thread safe.
  */
-final class Market {
+final class MarketSimulation {
     private static final int CANCEL_PERCENT = 35;
     private static final int MAX_RESTING = 600;
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
@@ -32,7 +32,7 @@ final class Market {
     private final Random random;
     private final PrintWriter out;
 
-    Market(
+    MarketSimulation(
             final RestClient rest,
             final OrderFlow flow,
             final Record record,

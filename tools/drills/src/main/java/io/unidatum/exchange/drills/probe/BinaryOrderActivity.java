@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /** Buys over the binary port. {@link BinaryClient} fails over and resends by itself. */
-final class BinaryOrders implements Activity {
+final class BinaryOrderActivity implements Activity {
     static final String NAME = "binary";
 
     /** A dead host is noticed after three intervals. */
@@ -49,7 +49,7 @@ final class BinaryOrders implements Activity {
      */
     private record Result(RejectReason reason, BinaryFailure failure, RejectCode code) {}
 
-    BinaryOrders(final Customer buyer, final GatewayAddress gateway, final SSLContext tls) {
+    BinaryOrderActivity(final Customer buyer, final GatewayAddress gateway, final SSLContext tls) {
         this.buyer = buyer;
         trading = BinaryClient.launch(context(gateway, tls)
                 .heartbeatIntervalMs(TRADING_HEARTBEAT_MS)

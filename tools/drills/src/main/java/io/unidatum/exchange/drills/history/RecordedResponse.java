@@ -13,7 +13,7 @@ import java.util.List;
  * @param truncated true if the response holds only part of the open orders.
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record Response(
+public record RecordedResponse(
         long sequence,
         long firstSequence,
         List<SeenOrder> orders,
@@ -22,23 +22,23 @@ public record Response(
         boolean truncated) {
 
     /** Replaces null lists with empty ones. */
-    public Response {
+    public RecordedResponse {
         orders = orders == null ? List.of() : List.copyOf(orders);
         trades = trades == null ? List.of() : List.copyOf(trades);
         balances = balances == null ? List.of() : List.copyOf(balances);
     }
 
-    public static Response written(
+    public static RecordedResponse written(
             final long firstSequence, final long lastSequence, final SeenOrder order, final List<SeenTrade> trades) {
-        return new Response(lastSequence, firstSequence, List.of(order), trades, List.of(), false);
+        return new RecordedResponse(lastSequence, firstSequence, List.of(order), trades, List.of(), false);
     }
 
-    public static Response orders(final long sequence, final List<SeenOrder> orders) {
-        return new Response(sequence, 0, orders, List.of(), List.of(), false);
+    public static RecordedResponse orders(final long sequence, final List<SeenOrder> orders) {
+        return new RecordedResponse(sequence, 0, orders, List.of(), List.of(), false);
     }
 
-    public static Response balances(final long sequence, final List<SeenBalance> balances) {
-        return new Response(sequence, 0, List.of(), List.of(), balances, false);
+    public static RecordedResponse balances(final long sequence, final List<SeenBalance> balances) {
+        return new RecordedResponse(sequence, 0, List.of(), List.of(), balances, false);
     }
 
     /** Returns the order of a single-order response. */

@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 
 /** Withdraws ether, each time to a new address, whose balance therefore shows how often the withdrawal was paid. */
-final class Withdrawals implements Activity {
+final class WithdrawalActivity implements Activity {
     static final String PATH = "/account/withdrawals";
 
     private static final BigDecimal AMOUNT = new BigDecimal("0.01");
@@ -28,7 +28,7 @@ final class Withdrawals implements Activity {
     private final Customer customer;
     private final EthereumDevnet chain;
 
-    Withdrawals(final Customer customer, final EthereumDevnet chain) {
+    WithdrawalActivity(final Customer customer, final EthereumDevnet chain) {
         this.customer = customer;
         this.chain = chain;
     }
@@ -37,7 +37,7 @@ final class Withdrawals implements Activity {
     public void perform(final String id) throws IOException, InterruptedException, TimeoutException {
         final String address = newAddress();
         final ObjectNode request = RestApi.object()
-                .put("asset", Deposits.ASSET)
+                .put("asset", DepositActivity.ASSET)
                 .put("amount", AMOUNT.toPlainString())
                 .put("address", address);
         addresses.add(address);
@@ -60,10 +60,10 @@ final class Withdrawals implements Activity {
                 completed.size() + " of " + all.size() + " are completed");
         verdict.check("withdrawal: the chain shows one payment for each", wrongPayments(completed));
 
-        final BigDecimal deposited = Deposits.AMOUNT.multiply(
-                BigDecimal.valueOf(Deposits.credited(customer).size()));
+        final BigDecimal deposited = DepositActivity.AMOUNT.multiply(
+                BigDecimal.valueOf(DepositActivity.credited(customer).size()));
         final BigDecimal expected = deposited.subtract(AMOUNT.multiply(BigDecimal.valueOf(completed.size())));
-        final BigDecimal balance = customer.balance(Deposits.ASSET);
+        final BigDecimal balance = customer.balance(DepositActivity.ASSET);
         verdict.check(
                 "withdrawal: the balance equals deposits less withdrawals",
                 balance.compareTo(expected) == 0,
@@ -73,7 +73,7 @@ final class Withdrawals implements Activity {
     private List<String> wrongPayments(final List<String> completed) throws IOException {
         final List<String> wrong = new ArrayList<>();
         for (final String address : addresses) {
-            final BigInteger expected = completed.contains(address) ? Deposits.wei(AMOUNT) : BigInteger.ZERO;
+            final BigInteger expected = completed.contains(address) ? DepositActivity.wei(AMOUNT) : BigInteger.ZERO;
             final BigInteger paid = chain.balance(address, false);
             if (!paid.equals(expected)) {
                 wrong.add(address + " has " + paid + " wei instead of " + expected);

@@ -16,7 +16,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param quantity the quantity in units of 10<sup>-8</sup>; for an amendment, the new total.
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record Request(
+public record RecordedRequest(
         Kind kind,
         String requestId,
         long orderId,
@@ -30,7 +30,7 @@ public record Request(
         long minSequence) {
 
     /** Replaces null strings with empty ones. */
-    public Request {
+    public RecordedRequest {
         requestId = requestId == null ? "" : requestId;
         clientOrderId = clientOrderId == null ? "" : clientOrderId;
         symbol = symbol == null ? "" : symbol;
@@ -39,7 +39,7 @@ public record Request(
         timeInForce = timeInForce == null ? "" : timeInForce;
     }
 
-    public static Request limit(
+    public static RecordedRequest limit(
             final String requestId,
             final String clientOrderId,
             final String symbol,
@@ -47,46 +47,46 @@ public record Request(
             final String timeInForce,
             final long price,
             final long quantity) {
-        return new Request(
+        return new RecordedRequest(
                 Kind.NEW, requestId, 0, clientOrderId, symbol, side, "limit", timeInForce, price, quantity, 0);
     }
 
-    public static Request market(
+    public static RecordedRequest market(
             final String requestId,
             final String clientOrderId,
             final String symbol,
             final String side,
             final long quantity) {
-        return new Request(Kind.NEW, requestId, 0, clientOrderId, symbol, side, "market", "IOC", 0, quantity, 0);
+        return new RecordedRequest(Kind.NEW, requestId, 0, clientOrderId, symbol, side, "market", "IOC", 0, quantity, 0);
     }
 
     /** Creates a cancel by order id. */
-    public static Request cancel(final String requestId, final long orderId) {
-        return new Request(Kind.CANCEL, requestId, orderId, "", "", "", "", "", 0, 0, 0);
+    public static RecordedRequest cancel(final String requestId, final long orderId) {
+        return new RecordedRequest(Kind.CANCEL, requestId, orderId, "", "", "", "", "", 0, 0, 0);
     }
 
     /** Creates a cancel by client order id. */
-    public static Request cancel(final String requestId, final String clientOrderId) {
-        return new Request(Kind.CANCEL, requestId, 0, clientOrderId, "", "", "", "", 0, 0, 0);
+    public static RecordedRequest cancel(final String requestId, final String clientOrderId) {
+        return new RecordedRequest(Kind.CANCEL, requestId, 0, clientOrderId, "", "", "", "", 0, 0, 0);
     }
 
     /** Creates an amendment; a price or quantity of 0 leaves that value unchanged. */
-    public static Request amend(final String requestId, final long orderId, final long price, final long quantity) {
-        return new Request(Kind.AMEND, requestId, orderId, "", "", "", "", "", price, quantity, 0);
+    public static RecordedRequest amend(final String requestId, final long orderId, final long price, final long quantity) {
+        return new RecordedRequest(Kind.AMEND, requestId, orderId, "", "", "", "", "", price, quantity, 0);
     }
 
     /** Creates a read of one order; a {@code minSequence} of 0 sets no lower bound. */
-    public static Request readOrder(final long orderId, final long minSequence) {
-        return new Request(Kind.READ_ORDER, "", orderId, "", "", "", "", "", 0, 0, minSequence);
+    public static RecordedRequest readOrder(final long orderId, final long minSequence) {
+        return new RecordedRequest(Kind.READ_ORDER, "", orderId, "", "", "", "", "", 0, 0, minSequence);
     }
 
     /** Creates a read of all open orders; a {@code minSequence} of 0 sets no lower bound. */
-    public static Request readOpenOrders(final long minSequence) {
-        return new Request(Kind.READ_OPEN_ORDERS, "", 0, "", "", "", "", "", 0, 0, minSequence);
+    public static RecordedRequest readOpenOrders(final long minSequence) {
+        return new RecordedRequest(Kind.READ_OPEN_ORDERS, "", 0, "", "", "", "", "", 0, 0, minSequence);
     }
 
     /** Creates a read of all balances; a {@code minSequence} of 0 sets no lower bound. */
-    public static Request readBalance(final long minSequence) {
-        return new Request(Kind.READ_BALANCE, "", 0, "", "", "", "", "", 0, 0, minSequence);
+    public static RecordedRequest readBalance(final long minSequence) {
+        return new RecordedRequest(Kind.READ_BALANCE, "", 0, "", "", "", "", "", 0, 0, minSequence);
     }
 }

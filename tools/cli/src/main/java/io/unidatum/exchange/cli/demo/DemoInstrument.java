@@ -11,7 +11,7 @@ import java.util.Map;
  * @param step the spacing of quoted prices, a multiple of the tick size.
  * @param price the initial reference price.
  */
-record Instrument(String symbol, long step, long lot, long price, long maxLots) {
+record DemoInstrument(String symbol, long step, long lot, long price, long maxLots) {
     private static final Map<String, String> FIRST_PRICES =
             Map.of("DEC/USD", "100", "BTC/USD", "60000", "ETH/USD", "3000", "DEC/BTC", "0.0016");
     private static final Map<String, String> LARGEST_ORDERS = Map.of("DEC", "50", "BTC", "0.05", "ETH", "0.5");
@@ -20,7 +20,7 @@ record Instrument(String symbol, long step, long lot, long price, long maxLots) 
     private static final int DEFAULT_LOTS = 10;
 
     /** Derives the parameters from the exchange's symbol and ticker responses. */
-    static Instrument of(final JsonNode json, final JsonNode ticker) {
+    static DemoInstrument of(final JsonNode json, final JsonNode ticker) {
         final String symbol = json.path("symbol").asText();
         final long tick = Decimal8.parse(json.path("tick_size").asText());
         final long lot = Decimal8.parse(json.path("lot_size").asText());
@@ -34,6 +34,6 @@ record Instrument(String symbol, long step, long lot, long price, long maxLots) 
         final long step = Math.max(1, wanted / STEPS_IN_PRICE / tick) * tick;
         final String largest = LARGEST_ORDERS.get(symbol.substring(0, Math.max(0, symbol.indexOf('/'))));
         final long maxLots = largest == null ? DEFAULT_LOTS : Math.max(1, Decimal8.parse(largest) / lot);
-        return new Instrument(symbol, step, lot, Math.max(step * 100, wanted / step * step), maxLots);
+        return new DemoInstrument(symbol, step, lot, Math.max(step * 100, wanted / step * step), maxLots);
     }
 }

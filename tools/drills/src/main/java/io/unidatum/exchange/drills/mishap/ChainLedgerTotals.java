@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.mishap;
 
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param heldItems describes the deposits and blocks that wait for operators.
  * @param pauses describes every pause that there has been.
  */
-record Books(Map<String, Long> credits, Map<String, String> withdrawals, List<String> heldItems, List<String> pauses) {
+record ChainLedgerTotals(Map<String, Long> credits, Map<String, String> withdrawals, List<String> heldItems, List<String> pauses) {
     static final String COMPLETED = "completed";
     static final String REFUNDED = "refunded";
     static final String HELD = "held";
@@ -37,12 +37,12 @@ record Books(Map<String, Long> credits, Map<String, String> withdrawals, List<St
             WHERE asset IN (%s)""";
 
     /** Reads the books. Deposits up to {@code sequence}, such as the test accounts' first balances, are left out. */
-    static Books read(final Database database, final Chain chain, final long sequence) throws SQLException {
+    static ChainLedgerTotals read(final LedgerQueries database, final Chain chain, final long sequence) throws SQLException {
         final String assets =
                 chain.assets().stream().map(asset -> "'" + asset.name() + "'").collect(Collectors.joining(", "));
         final Map<String, Long> credits = new HashMap<>();
         database.pairs(CREDITS.formatted(assets, sequence)).forEach((key, sum) -> credits.put(key, Long.valueOf(sum)));
-        return new Books(
+        return new ChainLedgerTotals(
                 credits,
                 database.pairs(WITHDRAWALS),
                 List.copyOf(

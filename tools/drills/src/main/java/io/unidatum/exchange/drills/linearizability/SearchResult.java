@@ -8,7 +8,7 @@ import java.util.List;
  * @param order the entry indices of a linearization or, if none was found, of the longest valid prefix.
  * @param blocked the index of the entry that cannot follow that prefix, or -1.
  */
-public record Finding(Verdict verdict, List<Integer> order, int blocked, long steps) {
+public record SearchResult(Verdict verdict, List<Integer> order, int blocked, long steps) {
     /** The possible conclusions of a search. */
     public enum Verdict {
         LINEARIZABLE,

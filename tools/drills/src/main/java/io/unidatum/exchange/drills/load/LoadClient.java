@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.load;
 
-import io.unidatum.exchange.drills.history.Request;
+import io.unidatum.exchange.drills.history.RecordedRequest;
 import io.unidatum.exchange.drills.history.RequestIds;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * One client of an account. It chooses requests at random, using its own seed and the account's shared order list.
  * Confined to the load's thread.
  */
-final class Client {
+final class LoadClient {
     private static final int STEPS = 10;
     private static final int LOTS = 20;
     private static final int FEW = 4;
@@ -18,17 +18,17 @@ final class Client {
     private final LoadSettings settings;
     private final int number;
     private final long account;
-    private final AccountOrders orders;
+    private final SharedOrders orders;
     private final Attempts attempts;
     private final Random random;
     private final AtomicInteger inFlight = new AtomicInteger();
     private long count;
 
-    Client(
+    LoadClient(
             final LoadSettings settings,
             final int number,
             final long account,
-            final AccountOrders orders,
+            final SharedOrders orders,
             final Attempts attempts) {
         this.settings = settings;
         this.number = number;
@@ -48,10 +48,10 @@ final class Client {
         return true;
     }
 
-    private Call next() {
+    private LoadCall next() {
         final int open = orders.count();
         final int draw = random.nextInt(100);
-        final AccountOrders.Known known = open < FEW ? null : orders.any(random);
+        final SharedOrders.Known known = open < FEW ? null : orders.any(random);
         if (draw < 15) {
             return read(known);
         }
@@ -61,27 +61,27 @@ final class Client {
         return draw < 72 && known.orderId() != 0 ? amend(known) : cancel(known);
     }
 
-    private Call place() {
-        final Market market = Market.ALL.get(random.nextInt(Market.ALL.size()));
+    private LoadCall place() {
+        final LoadMarket market = LoadMarket.ALL.get(random.nextInt(LoadMarket.ALL.size()));
         final String side = random.nextBoolean() ? "buy" : "sell";
         final int draw = random.nextInt(20);
         final long price = market.price(random.nextInt(2 * STEPS + 1) - STEPS);
         final long quantity = market.quantity(1 + random.nextInt(LOTS));
         final String key = key();
         final String id = RequestIds.ofIdempotencyKey(account, key);
-        final Request request = draw == 0
-                ? Request.market(id, key, market.symbol(), side, quantity)
-                : Request.limit(id, key, market.symbol(), side, draw < 4 ? "IOC" : "GTC", price, quantity);
-        return new Call(account, number, key, request, orders.sent(key, market));
+        final RecordedRequest request = draw == 0
+                ? RecordedRequest.market(id, key, market.symbol(), side, quantity)
+                : RecordedRequest.limit(id, key, market.symbol(), side, draw < 4 ? "IOC" : "GTC", price, quantity);
+        return new LoadCall(account, number, key, request, orders.sent(key, market));
     }
 
-    private Call amend(final AccountOrders.Known known) {
+    private LoadCall amend(final SharedOrders.Known known) {
         final String key = key();
-        return new Call(
+        return new LoadCall(
                 account,
                 number,
                 key,
-                Request.amend(
+                RecordedRequest.amend(
                         RequestIds.ofIdempotencyKey(account, key),
                         known.orderId(),
                         known.market().price(random.nextInt(2 * STEPS + 1) - STEPS),
@@ -89,27 +89,27 @@ final class Client {
                 known);
     }
 
-    private Call cancel(final AccountOrders.Known known) {
+    private LoadCall cancel(final SharedOrders.Known known) {
         final String key = key();
         final String id = RequestIds.ofIdempotencyKey(account, key);
-        return new Call(
+        return new LoadCall(
                 account,
                 number,
                 key,
-                known.orderId() == 0 ? Request.cancel(id, known.clientOrderId()) : Request.cancel(id, known.orderId()),
+                known.orderId() == 0 ? RecordedRequest.cancel(id, known.clientOrderId()) : RecordedRequest.cancel(id, known.orderId()),
                 known);
     }
 
-    private Call read(final AccountOrders.Known known) {
+    private LoadCall read(final SharedOrders.Known known) {
         final int draw = random.nextInt(10);
         final long minSequence = random.nextInt(4) == 0 ? 0 : orders.sequence();
-        final Request request;
+        final RecordedRequest request;
         if (draw < 6 && known != null && known.orderId() != 0) {
-            request = Request.readOrder(known.orderId(), minSequence);
+            request = RecordedRequest.readOrder(known.orderId(), minSequence);
         } else {
-            request = draw < 8 ? Request.readBalance(minSequence) : Request.readOpenOrders(minSequence);
+            request = draw < 8 ? RecordedRequest.readBalance(minSequence) : RecordedRequest.readOpenOrders(minSequence);
         }
-        return new Call(account, number, null, request, known);
+        return new LoadCall(account, number, null, request, known);
     }
 
     private String key() {

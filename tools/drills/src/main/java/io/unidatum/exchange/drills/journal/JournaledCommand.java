@@ -8,15 +8,15 @@ import java.util.List;
  * @param requestId the command's id as 32 hex digits; empty for a timer.
  * @param events at least one event, in journal order.
  */
-public record JournalCommand(String requestId, List<JournalEvent> events) {
+public record JournaledCommand(String requestId, List<JournalEvent> events) {
     /** Groups a non-empty, ordered list of events into a command, using the first request id found in them. */
-    public static JournalCommand of(final List<JournalEvent> events) {
+    public static JournaledCommand of(final List<JournalEvent> events) {
         for (final JournalEvent event : events) {
             if (!event.requestId().isEmpty()) {
-                return new JournalCommand(event.requestId(), List.copyOf(events));
+                return new JournaledCommand(event.requestId(), List.copyOf(events));
             }
         }
-        return new JournalCommand("", List.copyOf(events));
+        return new JournaledCommand("", List.copyOf(events));
     }
 
     public long firstSequence() {

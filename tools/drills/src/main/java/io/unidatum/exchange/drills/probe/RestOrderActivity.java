@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Buys over REST, and retries each order under its idempotency key. */
-final class RestOrders implements Activity {
+final class RestOrderActivity implements Activity {
     static final String NAME = "rest";
 
     private final Expectations orders = new Expectations();
@@ -16,7 +16,7 @@ final class RestOrders implements Activity {
     private final Customer buyer;
 
     /** The name is that of the activity whose ids the orders carry. */
-    RestOrders(final String name, final Customer buyer) {
+    RestOrderActivity(final String name, final Customer buyer) {
         this.name = name;
         this.buyer = buyer;
     }

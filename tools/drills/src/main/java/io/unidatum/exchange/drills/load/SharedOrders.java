@@ -8,7 +8,7 @@ import java.util.Random;
  * State shared by the clients of one account: the orders that may be open, and the highest sequence seen. Sharing it
  * makes the clients race on the same orders. Thread safe.
  */
-final class AccountOrders {
+final class SharedOrders {
     private static final int MAX_ORDERS = 200;
 
     /**
@@ -16,13 +16,13 @@ final class AccountOrders {
      *
      * @param orderId 0 until it is acknowledged.
      */
-    record Known(String clientOrderId, long orderId, Market market) {}
+    record Known(String clientOrderId, long orderId, LoadMarket market) {}
 
     private final List<Known> orders = new ArrayList<>();
     private long sequence;
 
     /** Remembers an order that is sent and may rest. */
-    synchronized Known sent(final String clientOrderId, final Market market) {
+    synchronized Known sent(final String clientOrderId, final LoadMarket market) {
         if (orders.size() >= MAX_ORDERS) {
             orders.remove(0);
         }

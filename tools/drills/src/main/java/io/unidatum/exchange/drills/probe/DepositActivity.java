@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 
 /** Sends ether to a customer's deposit address, and waits until it is credited. */
-final class Deposits implements Activity {
+final class DepositActivity implements Activity {
     static final String PATH = "/account/deposits";
     static final String ASSET = "ETH";
     /** One deposit covers many withdrawals, so that they do not depend on later deposits. */
@@ -21,7 +21,7 @@ final class Deposits implements Activity {
     private final Customer customer;
     private final EthereumDevnet chain;
 
-    Deposits(final Customer customer, final EthereumDevnet chain) {
+    DepositActivity(final Customer customer, final EthereumDevnet chain) {
         this.customer = customer;
         this.chain = chain;
     }

@@ -5,12 +5,12 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 
 /** Prints the progress messages of {@code run}. Thread safe; every line is flushed. */
-final class Console {
+final class RunConsole {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final PrintWriter out;
 
-    Console(final PrintWriter out) {
+    RunConsole(final PrintWriter out) {
         this.out = out;
     }
 

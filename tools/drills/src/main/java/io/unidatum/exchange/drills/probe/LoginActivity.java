@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Signs up by e-mail, and then logs in repeatedly. */
-final class Logins implements Activity {
+final class LoginActivity implements Activity {
     private static final Pattern LINK = Pattern.compile("#choose-password=([\\w-]+)");
     /** Hashing a password is slow, and attempts that overlap count towards the limit on failed ones. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
@@ -26,7 +26,7 @@ final class Logins implements Activity {
     private final RestApi api;
     private final String account;
 
-    Logins(final RestApi api, final Mailbox mailbox) throws IOException, InterruptedException {
+    LoginActivity(final RestApi api, final Mailbox mailbox) throws IOException, InterruptedException {
         this.api = api;
         api.call(request(HttpMethod.POST, "/people", RestApi.object().put("email", email)), SIGN_UP_PATIENCE);
         final Matcher link = LINK.matcher(mailbox.awaitMessage(email));

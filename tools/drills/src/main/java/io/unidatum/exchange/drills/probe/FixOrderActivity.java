@@ -27,7 +27,7 @@ import quickfix.field.TimeInForce;
  * Sends FIX orders that alternately trade and rest. A resting order is cancelled only once it is reported, and no order
  * is ever queried, so the audit finds any order about which the exchange has kept silent.
  */
-final class FixOrders implements Activity {
+final class FixOrderActivity implements Activity {
     static final String NAME = "fix";
 
     private static final String RESTING_PRICE = "59000";
@@ -39,7 +39,7 @@ final class FixOrders implements Activity {
     private final FixSession session;
     private boolean shouldRest;
 
-    FixOrders(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls) throws ConfigError {
+    FixOrderActivity(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls) throws ConfigError {
         this.buyer = buyer;
         session = new FixSession(buyer.key(), this::onMessage);
         session.start(addresses, tls);

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.journal;
 
-/** The state of an order at the current replay position. Confined to the thread of its {@link Replay}. */
-public final class OrderState {
+/** The state of an order at the current replay position. Confined to the thread of its {@link JournalReplay}. */
+public final class ReplayedOrder {
     private final JournalEvent.Accepted accepted;
     private long price;
     private long quantity;
@@ -11,7 +11,7 @@ public final class OrderState {
     private String end = "";
     private long lastSequence;
 
-    OrderState(final JournalEvent.Accepted accepted) {
+    ReplayedOrder(final JournalEvent.Accepted accepted) {
         this.accepted = accepted;
         price = accepted.price();
         quantity = accepted.quantity();
