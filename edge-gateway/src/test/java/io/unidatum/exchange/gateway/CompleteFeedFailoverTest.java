@@ -8,21 +8,26 @@ import io.unidatum.exchange.client.binary.MarketDataClient;
 import io.unidatum.exchange.client.binary.MarketDataListener;
 import io.unidatum.exchange.client.binary.PublicBook;
 import io.unidatum.exchange.client.journal.JournalAccess;
+import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StateImage;
 import io.unidatum.exchange.gateway.core.market.BookEntry;
-import io.unidatum.exchange.gateway.core.market.TrueOrders;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.OrderPlace;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.OrderEventKind;
 import io.unidatum.exchange.sbe.publicdata.OrderEventsDecoder;
+import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.testing.Slow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rebuilds a book from the complete level 3 feed while traders keep trading and the cluster loses its leader. */
@@ -76,13 +81,23 @@ class CompleteFeedFailoverTest {
         assertThat(steady.trades.get()).isPositive();
     }
 
+    /** Returns the book as a new snapshot lists it: bids and then asks, in matching priority. */
     private static List<BookEntry> trueOrders(final ExchangeTestCluster cluster) {
         cluster.takeSnapshot();
-        final TrueOrders truth = new TrueOrders(ExchangeTestCluster.DEC_USD);
+        final OrderStateDecoder order = new OrderStateDecoder();
+        final List<BookEntry> orders = new ArrayList<>();
+        final SnapshotMessageHandler handler = (templateId, buffer, offset, blockLength, version) -> {
+            if (templateId == OrderStateDecoder.TEMPLATE_ID) {
+                order.wrap(buffer, offset, blockLength, version);
+                if (order.instrumentId() == ExchangeTestCluster.DEC_USD && order.place() == OrderPlace.BOOK) {
+                    orders.add(new BookEntry(order.side(), order.price(), order.publicId(), order.visible()));
+                }
+            }
+        };
         final JournalAccess journal =
                 new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
-        assertThat(StateImage.load(journal.imageContext(), truth)).isPresent();
-        return truth.orders();
+        assertThat(StateImage.load(journal.imageContext(), handler)).isPresent();
+        return orders;
     }
 
     private void awaitOrders() {
@@ -140,7 +155,12 @@ class CompleteFeedFailoverTest {
 
         @Override
         public void onBook(final PublicBook book) {
-            orders = TrueOrders.of(book);
+            orders = Stream.concat(
+                            book.bids().stream()
+                                    .map(each -> new BookEntry(Side.BUY, each.price(), each.id(), each.quantity())),
+                            book.asks().stream()
+                                    .map(each -> new BookEntry(Side.SELL, each.price(), each.id(), each.quantity())))
+                    .toList();
         }
 
         @Override

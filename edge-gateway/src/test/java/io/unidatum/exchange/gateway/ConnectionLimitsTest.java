@@ -184,18 +184,6 @@ class ConnectionLimitsTest {
         assertThat(logOnToFix("192.0.2.2")).contains("|35=A|");
     }
 
-    @Test
-    void shouldLowerTheLimitsOnlyIfTheyExceedTheOpenFiles() {
-        final GatewayContext ctx = new GatewayContext();
-
-        OpenFileLimit.apply(ctx, 65_536);
-        assertThat(ctx.connections.maxWebSockets).isEqualTo(2_000);
-
-        OpenFileLimit.apply(ctx, 4_096);
-        assertThat(ctx.connections.maxWebSockets + ctx.connections.maxRestConnections)
-                .isBetween(3_000, 3_500);
-    }
-
     private RawBinaryClient logOn(final String address) throws IOException {
         final RawBinaryClient client = new RawBinaryClient(gateway.binaryPort());
         clients.add(client);

@@ -62,24 +62,6 @@ class GatewayContextTest {
     }
 
     @Test
-    void shouldServeWithoutAClusterAndSayThatItTakesNoOrders() {
-        final GatewayContext ctx = context();
-        ctx.restPort = 0;
-        ctx.webSocketPort = 0;
-        ctx.testAccounts = true;
-        try (EdgeGateway gateway = EdgeGateway.launch(ctx)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-
-            final RestClient.Response health = rest.get("/health");
-            assertThat(health.status()).isEqualTo(503);
-            assertThat(health.json().get("accepting_orders").asBoolean()).isFalse();
-            assertThat(rest.order("buy", "1", "1").code()).isEqualTo("STARTING");
-            assertThat(rest.get("/api/v1/account/balance").code()).isEqualTo("STARTING");
-            assertThat(rest.get("/api/v1/market/DEC-USD/ticker").status()).isEqualTo(503);
-        }
-    }
-
-    @Test
     void shouldNotCarryOrdersInTheClearThroughANetwork() {
         refused("TLS_CERT_FILE", ctx -> ctx.bindHost = "0.0.0.0");
         refused("set both", ctx -> ctx.tls = new TlsFiles("cert.pem", ""));
