@@ -10,7 +10,7 @@ final class Allocation {
     private Allocation() {}
 
     /** Runs a flow several times, emptying the book in between, and returns the bytes allocated in the last run. */
-    static long ofSteadyState(final Flow flow) {
+    static long ofSteadyState(final BookFlow flow) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final PooledEngine engine = new PooledEngine();
         final Reports reports = new Reports();

@@ -9,7 +9,7 @@ interface BookEngine {
     String name();
 
     /** Processes a range of the flow's messages and reports the resulting events. */
-    void run(Flow flow, int from, int to, Reports reports);
+    void run(BookFlow flow, int from, int to, Reports reports);
 
     /** Trades against all resting orders of one side, so that the trade digest also covers the final book. */
     void sweep(boolean sell, long orderId, Reports reports);

@@ -45,7 +45,7 @@ public final class BookProgram {
                 "%-8s%-16s%9s%19s%8s%11s%11s%12s%12s",
                 "flow", "engine", "ns", "least..most", "ratio", "p50 ns", "p99.9 ns", "trades/msg", "bytes/msg");
         for (final String name : names) {
-            final Flow flow = Flows.generate(name, messages, seed);
+            final BookFlow flow = Flows.generate(name, messages, seed);
             final List<Contest.Result> results = new Contest(Contest.ENGINES, turns, WARM_UPS).run(flow, new Reports());
             final double ours = results.get(0).median();
             for (int i = 0; i < results.size(); i++) {

@@ -32,7 +32,7 @@ final class Contest {
      *
      * @throws IllegalStateException if the engines' trades differ.
      */
-    List<Result> run(final Flow flow, final Reports reports) {
+    List<Result> run(final BookFlow flow, final Reports reports) {
         final List<Result> results = new ArrayList<>();
         for (final Supplier<BookEngine> engine : engines) {
             results.add(new Result(engine.get().name()));
@@ -57,7 +57,7 @@ final class Contest {
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
-    private double turn(final BookEngine engine, final Flow flow, final Reports reports, final Result result) {
+    private double turn(final BookEngine engine, final BookFlow flow, final Reports reports, final Result result) {
         reports.clear();
         System.gc();
         engine.run(flow, 0, flow.fill(), reports);
@@ -75,7 +75,7 @@ final class Contest {
         return nanos / (double) flow.measured();
     }
 
-    private static void check(final Flow flow, final List<Result> results) {
+    private static void check(final BookFlow flow, final List<Result> results) {
         final Result first = results.get(0);
         for (final Result other : results) {
             if (other.digest != first.digest || other.trades != first.trades) {

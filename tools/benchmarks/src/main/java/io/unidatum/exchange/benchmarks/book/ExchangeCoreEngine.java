@@ -46,26 +46,26 @@ final class ExchangeCoreEngine implements BookEngine {
     }
 
     @Override
-    public void run(final Flow flow, final int from, final int to, final Reports reports) {
+    public void run(final BookFlow flow, final int from, final int to, final Reports reports) {
         final long[] words = flow.words();
-        for (int at = from * Flow.STRIDE, end = to * Flow.STRIDE; at < end; at += Flow.STRIDE) {
+        for (int at = from * BookFlow.STRIDE, end = to * BookFlow.STRIDE; at < end; at += BookFlow.STRIDE) {
             final long head = words[at];
             command.orderId = words[at + 1];
             command.price = words[at + 2];
             command.reserveBidPrice = command.price;
             command.size = words[at + 3];
-            command.uid = Flow.user(head);
+            command.uid = BookFlow.user(head);
             command.resultCode = CommandResultCode.VALID_FOR_MATCHING_ENGINE;
-            reports.message(at / Flow.STRIDE, head);
-            switch (Flow.kind(head)) {
-                case Flow.NEW_GTC, Flow.NEW_IOC -> {
+            reports.message(at / BookFlow.STRIDE, head);
+            switch (BookFlow.kind(head)) {
+                case BookFlow.NEW_GTC, BookFlow.NEW_IOC -> {
                     reports.accepted(command.orderId, command.price, command.size);
-                    place(Flow.kind(head) == Flow.NEW_GTC ? OrderType.GTC : OrderType.IOC, Flow.isSell(head), reports);
+                    place(BookFlow.kind(head) == BookFlow.NEW_GTC ? OrderType.GTC : OrderType.IOC, BookFlow.isSell(head), reports);
                 }
-                case Flow.CANCEL -> process(OrderCommandType.CANCEL_ORDER, reports);
-                case Flow.REDUCE -> process(OrderCommandType.REDUCE_ORDER, reports);
-                case Flow.MOVE -> process(OrderCommandType.MOVE_ORDER, reports);
-                default -> replace(Flow.isSell(head), reports);
+                case BookFlow.CANCEL -> process(OrderCommandType.CANCEL_ORDER, reports);
+                case BookFlow.REDUCE -> process(OrderCommandType.REDUCE_ORDER, reports);
+                case BookFlow.MOVE -> process(OrderCommandType.MOVE_ORDER, reports);
+                default -> replace(BookFlow.isSell(head), reports);
             }
         }
     }

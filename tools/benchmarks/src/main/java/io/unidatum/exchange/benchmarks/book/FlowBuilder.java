@@ -41,15 +41,15 @@ final class FlowBuilder {
     }
 
     void add(final BookSide side, final long price, final long quantity) {
-        submit(Flow.NEW_GTC, TimeInForce.GTC, side, Math.max(1, price), quantity);
+        submit(BookFlow.NEW_GTC, TimeInForce.GTC, side, Math.max(1, price), quantity);
     }
 
     void immediate(final BookSide side, final long price, final long quantity) {
-        submit(Flow.NEW_IOC, TimeInForce.IOC, side, Math.max(1, price), quantity);
+        submit(BookFlow.NEW_IOC, TimeInForce.IOC, side, Math.max(1, price), quantity);
     }
 
     void cancel(final int id) {
-        write(Flow.CANCEL, open.isSell(id), id, 0, 0);
+        write(BookFlow.CANCEL, open.isSell(id), id, 0, 0);
         book.cancel(id);
     }
 
@@ -61,13 +61,13 @@ final class FlowBuilder {
             return;
         }
         final long left = 1 + random.nextInt((int) leaves - 1);
-        write(Flow.REDUCE, open.isSell(id), id, left, leaves - left);
+        write(BookFlow.REDUCE, open.isSell(id), id, left, leaves - left);
         book.reduce(id, left);
     }
 
     void move(final int id, final long price) {
         final long leaves = open.leaves(id);
-        write(Flow.MOVE, open.isSell(id), id, Math.max(1, price), leaves);
+        write(BookFlow.MOVE, open.isSell(id), id, Math.max(1, price), leaves);
         book.replace(id, Math.max(1, price), leaves);
     }
 
@@ -76,7 +76,7 @@ final class FlowBuilder {
         fill = writer.messages();
     }
 
-    Flow build(final String name) {
+    BookFlow build(final String name) {
         return writer.build(name, fill);
     }
 
@@ -89,9 +89,9 @@ final class FlowBuilder {
     }
 
     private long write(final int kind, final boolean sell, final int id, final long price, final long quantity) {
-        final long user = kind <= Flow.NEW_IOC ? 1 + random.nextInt(USERS) + (sell ? USERS : 0) : open.user(id);
-        writer.write(Flow.head(kind, sell, user), id, price, quantity);
-        if (kind <= Flow.NEW_IOC) {
+        final long user = kind <= BookFlow.NEW_IOC ? 1 + random.nextInt(USERS) + (sell ? USERS : 0) : open.user(id);
+        writer.write(BookFlow.head(kind, sell, user), id, price, quantity);
+        if (kind <= BookFlow.NEW_IOC) {
             open.expect(id, user, price);
         }
         return user;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.benchmarks.book;
 
 import java.util.Arrays;
 
-/** Collects the messages of a {@link Flow}. */
+/** Collects the messages of a {@link BookFlow}. */
 final class FlowWriter {
-    private long[] words = new long[Flow.STRIDE << 16];
+    private long[] words = new long[BookFlow.STRIDE << 16];
     private int messages;
 
     int messages() {
@@ -12,7 +12,7 @@ final class FlowWriter {
     }
 
     void write(final long head, final long id, final long price, final long quantity) {
-        final int at = messages++ * Flow.STRIDE;
+        final int at = messages++ * BookFlow.STRIDE;
         if (at == words.length) {
             words = Arrays.copyOf(words, at * 2);
         }
@@ -22,7 +22,7 @@ final class FlowWriter {
         words[at + 3] = quantity;
     }
 
-    Flow build(final String name, final int fill) {
-        return new Flow(name, Arrays.copyOf(words, messages * Flow.STRIDE), fill, messages);
+    BookFlow build(final String name, final int fill) {
+        return new BookFlow(name, Arrays.copyOf(words, messages * BookFlow.STRIDE), fill, messages);
     }
 }

@@ -13,7 +13,7 @@ final class Flows {
 
     private Flows() {}
 
-    static Flow generate(final String name, final int messages, final long seed) {
+    static BookFlow generate(final String name, final int messages, final long seed) {
         return switch (name) {
             case "touch" -> touch(messages, seed);
             case "static" -> deep(messages, 200_000, seed);
@@ -25,7 +25,7 @@ final class Flows {
     }
 
     /** Generates the mix of exchange-core's performance tests: 1,000 resting orders, with mostly price moves. */
-    private static Flow touch(final int messages, final long seed) {
+    private static BookFlow touch(final int messages, final long seed) {
         final int target = 1_000;
         final FlowBuilder flow = new FlowBuilder(seed);
         fill(flow, target, MIDDLE, 200);
@@ -69,7 +69,7 @@ final class Flows {
     }
 
     /** Generates adds and cancels spread uniformly over a deep book of 100,000 prices. */
-    static Flow deep(final int messages, final int orders, final long seed) {
+    static BookFlow deep(final int messages, final int orders, final long seed) {
         final FlowBuilder flow = new FlowBuilder(seed);
         final Random random = flow.random;
         for (int i = 0; i < orders; i++) {
@@ -92,7 +92,7 @@ final class Flows {
     }
 
     /** Generates a flow whose orders follow a price that rises by 40 % and falls back. */
-    private static Flow swing(final int messages, final long seed) {
+    private static BookFlow swing(final int messages, final long seed) {
         final int target = 10_000;
         final FlowBuilder flow = new FlowBuilder(seed);
         fill(flow, target, MIDDLE, 2_000);
@@ -122,7 +122,7 @@ final class Flows {
     /**
      * Generates repeated crashes: a full book is swept with thousands of fills, thinned by mass cancels and refilled.
      */
-    private static Flow crash(final int messages, final long seed) {
+    private static BookFlow crash(final int messages, final long seed) {
         final int full = 20_000;
         final FlowBuilder flow = new FlowBuilder(seed);
         fill(flow, full, MIDDLE, 3_000);
@@ -163,7 +163,7 @@ final class Flows {
      *
      * @param dormant the number of additional orders deep in the book that are never touched.
      */
-    static Flow mixed(final int messages, final int resting, final int dormant, final int scale, final long seed) {
+    static BookFlow mixed(final int messages, final int resting, final int dormant, final int scale, final long seed) {
         final FlowBuilder flow = new FlowBuilder(seed);
         final Random random = flow.random;
         final long middle = Math.max(MIDDLE, 2L * scale * Math.max(10_000, dormant));

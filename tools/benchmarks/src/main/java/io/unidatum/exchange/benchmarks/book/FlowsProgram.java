@@ -33,7 +33,7 @@ public final class FlowsProgram {
         final Map<String, List<Double>> rates = new LinkedHashMap<>();
         final ReportLog log = new ReportLog();
         for (final PublicFlow published : flows) {
-            final Flow flow = published.published();
+            final BookFlow flow = published.published();
             for (final Supplier<BookEngine> engine : Contest.ENGINES) {
                 checkHash(engine.get(), flow, published.hash(), log);
             }
@@ -58,7 +58,7 @@ public final class FlowsProgram {
         Figures.print("flows.worst_ratio_to_exchange_core", worst / Collections.min(engines.get(1)), "x");
     }
 
-    private static void checkHash(final BookEngine engine, final Flow flow, final String expected, final ReportLog log)
+    private static void checkHash(final BookEngine engine, final BookFlow flow, final String expected, final ReportLog log)
             throws NoSuchAlgorithmException {
         log.clear();
         engine.run(flow, 0, flow.messages(), log);

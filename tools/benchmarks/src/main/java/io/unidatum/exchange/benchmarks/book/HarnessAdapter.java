@@ -9,24 +9,24 @@ final class HarnessAdapter {
     private static final int WARM_UP_ORDERS = 20_000;
 
     private final ReportLog log = new ReportLog();
-    private final Flow batch;
+    private final BookFlow batch;
     private PooledEngine engine;
 
     /**
      * Warms up the JIT compiler as the benchmark's own Java adapters do, using short flows with other seeds and
      * throwaway books.
      *
-     * @param messages the array that the caller fills with each batch, laid out as in a {@link Flow}.
+     * @param messages the array that the caller fills with each batch, laid out as in a {@link BookFlow}.
      */
     HarnessAdapter(final long[] messages, final int warmUps) {
-        batch = new Flow("batch", messages, 0, messages.length / Flow.STRIDE);
+        batch = new BookFlow("batch", messages, 0, messages.length / BookFlow.STRIDE);
         for (int round = 0; round < warmUps; round++) {
             for (final PublicFlow kind : PublicFlow.values()) {
-                final Flow flow = kind.generate(WARM_UP_ORDERS, round);
+                final BookFlow flow = kind.generate(WARM_UP_ORDERS, round);
                 engine = new PooledEngine();
                 for (int first = 0; first < flow.messages(); first += batch.messages()) {
                     final int count = Math.min(batch.messages(), flow.messages() - first);
-                    System.arraycopy(flow.words(), first * Flow.STRIDE, messages, 0, count * Flow.STRIDE);
+                    System.arraycopy(flow.words(), first * BookFlow.STRIDE, messages, 0, count * BookFlow.STRIDE);
                     play(count);
                 }
             }

@@ -12,7 +12,7 @@ final class Latency {
     private Latency() {}
 
     /** Returns a histogram of per-message latency in ns. */
-    static Histogram of(final BookEngine engine, final Flow flow) {
+    static Histogram of(final BookEngine engine, final BookFlow flow) {
         final Histogram histogram = new Histogram(HIGHEST_NS, 3);
         final Reports reports = new Reports();
         engine.run(flow, 0, flow.fill(), reports);

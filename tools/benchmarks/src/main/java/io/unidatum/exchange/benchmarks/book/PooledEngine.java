@@ -20,22 +20,22 @@ final class PooledEngine implements BookEngine {
     }
 
     @Override
-    public void run(final Flow flow, final int from, final int to, final Reports reports) {
+    public void run(final BookFlow flow, final int from, final int to, final Reports reports) {
         events.reports = reports;
         final long[] words = flow.words();
-        for (int at = from * Flow.STRIDE, end = to * Flow.STRIDE; at < end; at += Flow.STRIDE) {
+        for (int at = from * BookFlow.STRIDE, end = to * BookFlow.STRIDE; at < end; at += BookFlow.STRIDE) {
             final long head = words[at];
             final long id = words[at + 1];
             final long price = words[at + 2];
             final long quantity = words[at + 3];
-            reports.message(at / Flow.STRIDE, head);
-            switch (Flow.kind(head)) {
-                case Flow.NEW_GTC ->
-                    book.submitLimit(id, side(head), price, quantity, TimeInForce.GTC, Flow.user(head));
-                case Flow.NEW_IOC ->
-                    book.submitLimit(id, side(head), price, quantity, TimeInForce.IOC, Flow.user(head));
-                case Flow.CANCEL -> book.cancel(id);
-                case Flow.REDUCE -> book.reduce(id, price);
+            reports.message(at / BookFlow.STRIDE, head);
+            switch (BookFlow.kind(head)) {
+                case BookFlow.NEW_GTC ->
+                    book.submitLimit(id, side(head), price, quantity, TimeInForce.GTC, BookFlow.user(head));
+                case BookFlow.NEW_IOC ->
+                    book.submitLimit(id, side(head), price, quantity, TimeInForce.IOC, BookFlow.user(head));
+                case BookFlow.CANCEL -> book.cancel(id);
+                case BookFlow.REDUCE -> book.reduce(id, price);
                 default -> book.replace(id, price, quantity);
             }
         }
@@ -54,7 +54,7 @@ final class PooledEngine implements BookEngine {
     }
 
     private static BookSide side(final long head) {
-        return Flow.isSell(head) ? BookSide.SELL : BookSide.BUY;
+        return BookFlow.isSell(head) ? BookSide.SELL : BookSide.BUY;
     }
 
     private static final class Events implements OrderBookListener {

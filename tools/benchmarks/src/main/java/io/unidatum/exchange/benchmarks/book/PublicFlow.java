@@ -43,7 +43,7 @@ enum PublicFlow {
         return hash;
     }
 
-    Flow published() {
+    BookFlow published() {
         return generate(PUBLISHED_ORDERS, PUBLISHED_SEED);
     }
 
@@ -51,7 +51,7 @@ enum PublicFlow {
      * Generates the flow. Order prices follow a random walk, whose first half prices the buys and whose second half
      * prices the sells. The orders are then shuffled.
      */
-    Flow generate(final int orders, final int seed) {
+    BookFlow generate(final int orders, final int seed) {
         final Draws draws = new Draws(seed);
         final double[] weights = depthWeights();
         final double step = swing / Math.sqrt(orders);
@@ -93,25 +93,25 @@ enum PublicFlow {
         /** Writes all messages of this order. As in the public benchmark, they precede those of the next order. */
         void live(final Draws draws, final FlowWriter flow) {
             final boolean immediate = draws.chance(0.15);
-            flow.write(Flow.head(immediate ? Flow.NEW_IOC : Flow.NEW_GTC, sell, 0), id, price, quantity);
+            flow.write(BookFlow.head(immediate ? BookFlow.NEW_IOC : BookFlow.NEW_GTC, sell, 0), id, price, quantity);
             if (immediate) {
                 return;
             }
             final boolean replaced = draws.happens(0.20);
             final long newPrice = replaced && draws.chance(0.80) ? price + (sell ? -1 : 1) : price;
             if (replaced) {
-                flow.write(Flow.head(Flow.REPLACE, sell, 0), id, newPrice, quantity + 1);
+                flow.write(BookFlow.head(BookFlow.REPLACE, sell, 0), id, newPrice, quantity + 1);
             }
             if (!draws.happens(0.95)) {
                 return;
             }
-            flow.write(Flow.head(Flow.CANCEL, sell, 0), id, 0, 0);
+            flow.write(BookFlow.head(BookFlow.CANCEL, sell, 0), id, 0, 0);
             // These two messages follow the cancel, so they are rejected.
             if (draws.happens(0.02)) {
-                flow.write(Flow.head(Flow.CANCEL, sell, 0), id, 0, 0);
+                flow.write(BookFlow.head(BookFlow.CANCEL, sell, 0), id, 0, 0);
             }
             if (replaced && draws.happens(0.02)) {
-                flow.write(Flow.head(Flow.REPLACE, sell, 0), id, newPrice, quantity + 1);
+                flow.write(BookFlow.head(BookFlow.REPLACE, sell, 0), id, newPrice, quantity + 1);
             }
         }
     }

@@ -48,7 +48,7 @@ final class ReportLog extends Reports {
 
     @Override
     void accepted(final long id, final long price, final long quantity) {
-        add(ACCEPTED, Flow.isSell(head), id, price, quantity, 0);
+        add(ACCEPTED, BookFlow.isSell(head), id, price, quantity, 0);
     }
 
     @Override
@@ -64,12 +64,12 @@ final class ReportLog extends Reports {
 
     @Override
     void replaced(final long id, final long price, final long quantity) {
-        add(REPLACED, Flow.isSell(head), id, price, quantity, 0);
+        add(REPLACED, BookFlow.isSell(head), id, price, quantity, 0);
     }
 
     @Override
     void rejected(final long id) {
-        add(Flow.kind(head) == Flow.CANCEL ? CANCEL_REJECTED : REPLACE_REJECTED, false, id, 0, 0, 0);
+        add(BookFlow.kind(head) == BookFlow.CANCEL ? CANCEL_REJECTED : REPLACE_REJECTED, false, id, 0, 0, 0);
     }
 
     /** Computes the benchmark's hash: one line per report, sorted by message and type, with no final line feed. */
@@ -81,11 +81,11 @@ final class ReportLog extends Reports {
             final int first = at;
             int types = 0;
             for (; at < end && number(at) == number(first); at += STRIDE) {
-                types |= 1 << Flow.kind(words[at]);
+                types |= 1 << BookFlow.kind(words[at]);
             }
             for (; types != 0; types &= types - 1) {
                 for (int report = first; report < at; report += STRIDE) {
-                    if (Flow.kind(words[report]) == Integer.numberOfTrailingZeros(types)) {
+                    if (BookFlow.kind(words[report]) == Integer.numberOfTrailingZeros(types)) {
                         line(report, lines);
                     }
                 }
@@ -100,8 +100,8 @@ final class ReportLog extends Reports {
     }
 
     private void line(final int at, final StringBuilder text) {
-        final int type = Flow.kind(words[at]);
-        final long side = Flow.isSell(words[at]) ? 1 : 0;
+        final int type = BookFlow.kind(words[at]);
+        final long side = BookFlow.isSell(words[at]) ? 1 : 0;
         final long quantity = words[at] >>> Integer.SIZE;
         final long id = words[at + 1];
         final long price = words[at + 2];
@@ -120,7 +120,7 @@ final class ReportLog extends Reports {
     }
 
     private int number(final int at) {
-        return (int) Flow.user(Integer.toUnsignedLong((int) words[at]));
+        return (int) BookFlow.user(Integer.toUnsignedLong((int) words[at]));
     }
 
     private void add(
@@ -135,7 +135,7 @@ final class ReportLog extends Reports {
             words = Arrays.copyOf(words, at * 2);
         }
         final long[] to = words;
-        to[at] = Flow.head(type, sell, number) | quantity << Integer.SIZE;
+        to[at] = BookFlow.head(type, sell, number) | quantity << Integer.SIZE;
         to[at + 1] = id;
         to[at + 2] = price;
         to[at + 3] = makerId;

@@ -28,7 +28,7 @@ final class Scaling {
 
     /** Returns the median CPU time per message in ns for each size. The runs of the sizes are interleaved. */
     static List<Double> run(final int messages, final int turns, final int warmUps, final long seed) {
-        final List<Flow> flows = new ArrayList<>();
+        final List<BookFlow> flows = new ArrayList<>();
         for (final Size size : SIZES) {
             flows.add(Flows.mixed(messages, size.resting, size.dormant, size.scale, seed));
         }

@@ -89,7 +89,7 @@ final class CapacityRun {
     }
 
     private void snapshot() {
-        try (Probe probe = new Probe(exchange)) {
+        try (LatencyProbe probe = new LatencyProbe(exchange)) {
             System.out.println(exchange.run(0, "admin", "snapshot"));
             results.figure("snapshot_pause", probe.longestPauseMs(), "ms");
             results.check("every order succeeds during the snapshot", probe.errors());
@@ -110,7 +110,7 @@ final class CapacityRun {
 
     /** Cancels all orders, and measures how long that delays an order in a market that has none to cancel. */
     private void cancelAll() throws Exception {
-        try (Probe probe = new Probe(exchange)) {
+        try (LatencyProbe probe = new LatencyProbe(exchange)) {
             results.time("cancel_command", () -> System.out.println(exchange.run(0, "admin", "mass-cancel", "all")));
             observer.awaitReaders();
             results.figure("cancel_pause", probe.longestPauseMs(), "ms");
@@ -123,7 +123,7 @@ final class CapacityRun {
     }
 
     private void kill(final String role, final String process) throws Exception {
-        try (Probe probe = new Probe(exchange)) {
+        try (LatencyProbe probe = new LatencyProbe(exchange)) {
             results.time(role + "_restart", () -> {
                 final long pid = exchange.processes().pid(process);
                 exchange.processes().kill(process);

@@ -43,9 +43,9 @@ public final class ClusterBuildsProgram {
         }
         results.printFigures("cluster.");
         results.printTable(figure -> HEADLINES.contains(figure.name()));
-        final boolean isValid = results.isValid(MeasuredProgram.NOT_ACCEPTED)
+        final boolean isValid = results.isValid(MeasuredClusterProgram.NOT_ACCEPTED)
                 && (results.earlier().isEmpty()
-                        || new TurnResults(results.earlier(), List.of()).isValid(MeasuredProgram.NOT_ACCEPTED));
+                        || new TurnResults(results.earlier(), List.of()).isValid(MeasuredClusterProgram.NOT_ACCEPTED));
         if (!isValid) {
             System.out.println("The figures are not valid: too many commands were not accepted. Raise VALID_MS.");
         }
@@ -66,8 +66,8 @@ public final class ClusterBuildsProgram {
                 final Map<Figure, Double> figures = measure(earlier, settings, cycle);
                 results.earlier().add(figures);
                 final long saturated =
-                        figures.getOrDefault(MeasuredProgram.SATURATED, 0.0).longValue();
-                own = settings.withDefaults(Map.of(Part.SATURATED, Long.toString(saturated)));
+                        figures.getOrDefault(MeasuredClusterProgram.SATURATED, 0.0).longValue();
+                own = settings.withDefaults(Map.of(ClusterPart.SATURATED, Long.toString(saturated)));
             }
             System.out.println("Turn " + turn + " of " + turns + ": this build");
             results.own().add(measure(Distribution.own(), own, cycle));
@@ -78,7 +78,7 @@ public final class ClusterBuildsProgram {
     private static Map<Figure, Double> measure(final Distribution build, final Settings settings, final Path cycle)
             throws IOException, InterruptedException {
         return new BuildRunner(build, settings.asMap())
-                .with(MeasuredProgram.CYCLE, cycle)
-                .run(MeasuredProgram.class, GENERATOR_OPTIONS);
+                .with(MeasuredClusterProgram.CYCLE, cycle)
+                .run(MeasuredClusterProgram.class, GENERATOR_OPTIONS);
     }
 }

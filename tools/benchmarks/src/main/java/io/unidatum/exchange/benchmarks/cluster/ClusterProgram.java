@@ -21,12 +21,12 @@ import java.util.Map;
  */
 public final class ClusterProgram {
     private final Settings settings;
-    private final List<Part> parts;
+    private final List<ClusterPart> parts;
     private final OrderCycle cycle;
 
     private ClusterProgram(final Settings settings) throws IOException {
         this.settings = settings;
-        parts = settings.parts(List.of(Part.values()));
+        parts = settings.parts(List.of(ClusterPart.values()));
         try (Cleanup cleanup = new Cleanup()) {
             cycle = new OrderCycle(Turn.generate(settings, cleanup));
         }
@@ -47,7 +47,7 @@ public final class ClusterProgram {
     }
 
     private Collection<Comparison> compare(final int members) throws IOException, InterruptedException {
-        final Map<Part, Comparison> comparisons = new EnumMap<>(Part.class);
+        final Map<ClusterPart, Comparison> comparisons = new EnumMap<>(ClusterPart.class);
         parts.forEach(part -> comparisons.put(part, part.comparison(members)));
         final boolean withEcho = !settings.word("ECHO", "yes").equals("no");
         for (int turn = 0; turn < settings.count("TURNS", 2, 1); turn++) {
@@ -63,7 +63,7 @@ public final class ClusterProgram {
     }
 
     private void turn(
-            final String service, final boolean isDurable, final int members, final Map<Part, Comparison> comparisons)
+            final String service, final boolean isDurable, final int members, final Map<ClusterPart, Comparison> comparisons)
             throws IOException, InterruptedException {
         final boolean isExchange = service.equals(BenchmarkNode.EXCHANGE);
         try (Cleanup cleanup = new Cleanup()) {

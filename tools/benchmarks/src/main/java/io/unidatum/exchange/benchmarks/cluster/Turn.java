@@ -56,7 +56,7 @@ final class Turn {
             final int members,
             final Path folder,
             final Map<String, String> more,
-            final BiConsumer<Part, Result> consumer)
+            final BiConsumer<ClusterPart, Result> consumer)
             throws IOException, InterruptedException {
         final boolean isExchange = service.equals(BenchmarkNode.EXCHANGE);
         final int frameLength = isExchange ? 0 : Replay.journalBytesPerCommand(cycle, traffic);
@@ -69,7 +69,7 @@ final class Turn {
             final Commands commands = new Commands(session.client(), cycle, traffic);
             warmUp(commands);
             double saturated = 0;
-            for (final Part part : settings.parts(List.of(Part.values()))) {
+            for (final ClusterPart part : settings.parts(List.of(ClusterPart.values()))) {
                 final ProcessorTimes before = ProcessorTimes.read(cluster.pids());
                 final WrittenBytes bytes = cluster.writtenBytes();
                 final Sample sample = part.run(commands, settings, saturated);
@@ -77,7 +77,7 @@ final class Turn {
                 cluster.check();
                 saturated = part.saturates() ? Math.max(saturated, sample.acceptedPerSecond()) : saturated;
                 consumer.accept(part, new Result(sample, cluster.writtenBytes().since(bytes)));
-                if (part == Part.PAUSE) {
+                if (part == ClusterPart.PAUSE) {
                     after.printShares(before);
                 } else {
                     after.printPerOrder(before, sample.accepted());

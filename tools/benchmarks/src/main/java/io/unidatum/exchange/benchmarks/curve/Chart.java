@@ -24,12 +24,12 @@ final class Chart {
     private final int lowestDecade;
     private final int highestDecade;
 
-    private Chart(final Collection<List<Step>> curves) {
+    private Chart(final Collection<List<CurvePoint>> curves) {
         svg = new Svg(PANEL_WIDTH * curves.size(), HEIGHT, "Latency of accepted orders against offered load");
         double lowest = 0;
         double highest = 1;
-        for (final List<Step> steps : curves) {
-            for (final Step step : steps) {
+        for (final List<CurvePoint> steps : curves) {
+            for (final CurvePoint step : steps) {
                 lowest = Math.min(lowest, decade(step, 50));
                 highest = Math.max(highest, decade(step, 99.9));
             }
@@ -39,10 +39,10 @@ final class Chart {
     }
 
     /** Returns an SVG document. Each curve must have at least one step, in ascending order of load. */
-    static String draw(final Map<Protocol, List<Step>> curves) {
+    static String draw(final Map<Protocol, List<CurvePoint>> curves) {
         final Chart chart = new Chart(curves.values());
         int left = LEFT;
-        for (final Map.Entry<Protocol, List<Step>> curve : curves.entrySet()) {
+        for (final Map.Entry<Protocol, List<CurvePoint>> curve : curves.entrySet()) {
             chart.panel(left, curve.getKey(), curve.getValue());
             left += PANEL_WIDTH;
         }
@@ -61,8 +61,8 @@ final class Chart {
         }
     }
 
-    private void panel(final int left, final Protocol protocol, final List<Step> steps) {
-        final Step last = steps.get(steps.size() - 1);
+    private void panel(final int left, final Protocol protocol, final List<CurvePoint> steps) {
+        final CurvePoint last = steps.get(steps.size() - 1);
         final double range = Math.max(last.offered(), last.sustainable());
         final double scale = PLOT_WIDTH / range;
         final double sustained = last.sustainable() * scale;
@@ -81,7 +81,7 @@ final class Chart {
         }
     }
 
-    private static String summary(final Step last) {
+    private static String summary(final CurvePoint last) {
         return String.format(
                 Locale.ROOT,
                 "sustains %,.0f; refuses %.0f %% of %,.0f",
@@ -120,7 +120,7 @@ final class Chart {
         return Math.round(Math.pow(10, Math.floorMod(decade, 3))) + unit;
     }
 
-    private static double decade(final Step step, final double percentile) {
+    private static double decade(final CurvePoint step, final double percentile) {
         return Math.log10(Math.max(MIN_MILLIS, step.millis(percentile)));
     }
 

@@ -66,7 +66,7 @@ public final class CurveProgram {
     private void run() throws IOException, InterruptedException {
         final Path svg = Path.of(settings.word("SVG", "target/latency-curve.svg"));
         Files.createDirectories(svg.toAbsolutePath().getParent());
-        final Map<Protocol, List<Step>> curves = new EnumMap<>(Protocol.class);
+        final Map<Protocol, List<CurvePoint>> curves = new EnumMap<>(Protocol.class);
         try (Cleanup cleanup = new Cleanup()) {
             final DurableExchange exchange =
                     DurableExchange.start(Distribution.own(), cleanup.folder(settings, "bench-curve"), cleanup);
@@ -103,14 +103,14 @@ public final class CurveProgram {
         Thread.sleep(RECOVERY_MS);
     }
 
-    private List<Step> curve(final DurableExchange exchange, final Protocol protocol)
+    private List<CurvePoint> curve(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         try (Traders traders = protocol.saturating(exchange)) {
             exchange.warmUp(traders, halfWarmUpNs(protocol));
         }
-        System.out.println(Step.HEADING);
-        final List<Step> steps = new ArrayList<>();
-        final Capacity capacity;
+        System.out.println(CurvePoint.HEADING);
+        final List<CurvePoint> steps = new ArrayList<>();
+        final ClosedLoopRates capacity;
         if (loads.contains(OverloadVerdict.PERCENT)) {
             final OverloadVerdict verdict = overload(exchange, protocol);
             verdict.print(protocol.figure());
@@ -126,7 +126,7 @@ public final class CurveProgram {
                 }
             }
         }
-        steps.sort(Comparator.comparingInt(Step::percent));
+        steps.sort(Comparator.comparingInt(CurvePoint::percent));
         Figures.print(protocol.figure() + "sustainable_per_second", capacity.sustainable(), "orders/s");
         steps.forEach(step -> step.printFigures(protocol.figure()));
         return steps;
@@ -139,9 +139,9 @@ public final class CurveProgram {
     private OverloadVerdict overload(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         final int count = protocol == Protocol.REST ? restTurns : 1;
-        final List<Step> turns = new ArrayList<>();
+        final List<CurvePoint> turns = new ArrayList<>();
         for (int turn = 0; turn < count; turn++) {
-            final Capacity capacity = capacity(exchange, protocol);
+            final ClosedLoopRates capacity = capacity(exchange, protocol);
             try (Traders traders = crowd(exchange, protocol)) {
                 turns.add(step(exchange, protocol, traders, capacity, OverloadVerdict.PERCENT));
             }
@@ -149,10 +149,10 @@ public final class CurveProgram {
         return new OverloadVerdict(turns);
     }
 
-    private Capacity capacity(final DurableExchange exchange, final Protocol protocol)
+    private ClosedLoopRates capacity(final DurableExchange exchange, final Protocol protocol)
             throws IOException, InterruptedException {
         if (givenRate > 0) {
-            return new Capacity(givenRate, givenRate);
+            return new ClosedLoopRates(givenRate, givenRate);
         }
         try (Traders traders = protocol.saturating(exchange)) {
             exchange.catchUp(traders.closed(0));
@@ -166,7 +166,7 @@ public final class CurveProgram {
                     result.perSecond(),
                     result.acknowledgedPerSecond(),
                     result.catchUpMillis());
-            return new Capacity(result.perSecond(), result.acknowledgedPerSecond());
+            return new ClosedLoopRates(result.perSecond(), result.acknowledgedPerSecond());
         }
     }
 
@@ -178,11 +178,11 @@ public final class CurveProgram {
         return traders;
     }
 
-    private Step step(
+    private CurvePoint step(
             final DurableExchange exchange,
             final Protocol protocol,
             final Traders traders,
-            final Capacity capacity,
+            final ClosedLoopRates capacity,
             final int percent)
             throws InterruptedException {
         // A collection during the step would count as the exchange's latency.
@@ -191,7 +191,7 @@ public final class CurveProgram {
         traders.readEvery(percent > 100 ? OVERLOAD_TICK_NS / 2 : 0);
         final long elections = exchange.elections();
         final Throughput result = exchange.catchUp(traders.open(schedule));
-        final Step step = new Step(percent, capacity, result, exchange.elections() - elections);
+        final CurvePoint step = new CurvePoint(percent, capacity, result, exchange.elections() - elections);
         System.out.println(step.row());
         if (result.sample().refusals() > 0) {
             Thread.sleep(Math.max(0, RECOVERY_MS - (long) result.catchUpMillis()));

@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  * Judges the turns at twice the sustainable load. Speeds count by their median; an election or an unanswered order
  * counts in any turn.
  */
-record OverloadVerdict(List<Step> turns) {
+record OverloadVerdict(List<CurvePoint> turns) {
     static final int PERCENT = 200;
     private static final int MAX_REFUSAL_MS = 250;
     private static final int MAX_ACCEPTANCE_MS = 1_000;
@@ -56,40 +56,40 @@ record OverloadVerdict(List<Step> turns) {
     }
 
     /** Returns the turn with the median throughput, which represents the step in the curve. */
-    Step medianTurn() {
+    CurvePoint medianTurn() {
         return turns.stream()
                 .sorted(Comparator.comparingDouble(OverloadVerdict::throughput))
                 .toList()
                 .get(turns.size() / 2);
     }
 
-    private double median(final ToDoubleFunction<Step> figure) {
+    private double median(final ToDoubleFunction<CurvePoint> figure) {
         return spread(figure).median();
     }
 
-    private Spread spread(final ToDoubleFunction<Step> figure) {
+    private Spread spread(final ToDoubleFunction<CurvePoint> figure) {
         final Spread spread = new Spread(turns.size());
         turns.stream().mapToDouble(figure).forEach(spread::add);
         return spread;
     }
 
     private long elections() {
-        return turns.stream().mapToLong(Step::elections).sum();
+        return turns.stream().mapToLong(CurvePoint::elections).sum();
     }
 
     /** Orders that timed out, got another error or could not be sent. */
     private long unanswered() {
         return turns.stream()
-                .map(Step::sample)
+                .map(CurvePoint::sample)
                 .mapToLong(sample -> sample.requests() - sample.accepted() - sample.refusals())
                 .sum();
     }
 
-    private static double throughput(final Step turn) {
+    private static double throughput(final CurvePoint turn) {
         return turn.result().perSecond() / turn.sustainable();
     }
 
-    private static double refusalP99Micros(final Step turn) {
+    private static double refusalP99Micros(final CurvePoint turn) {
         return turn.sample().refusalMicros(99);
     }
 }

@@ -42,11 +42,11 @@ public record Cycles(int encoding, long seed) {
                 }));
     }
 
-    private FlowCounts write(final Path file, final Shape shape, final BiConsumer<Flow, OrderCycle.Writer> generator)
+    private FlowCounts write(final Path file, final Shape shape, final BiConsumer<CommandFlow, OrderCycle.Writer> generator)
             throws IOException {
         final Venue venue = new Venue(shape, encoding);
         try (OrderCycle.Writer cycle = new OrderCycle.Writer(file, venue.machine)) {
-            final Flow flow = new Flow(shape, venue, seed, cycle);
+            final CommandFlow flow = new CommandFlow(shape, venue, seed, cycle);
             generator.accept(flow, cycle);
             flow.drain();
             return flow.counts;

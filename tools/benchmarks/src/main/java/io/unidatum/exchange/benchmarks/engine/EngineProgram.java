@@ -39,15 +39,15 @@ public final class EngineProgram {
     private static final String STATE_OPTIONS = "-Xms4g -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages";
 
     private final Settings settings;
-    private final List<Part> parts;
+    private final List<EnginePart> parts;
     private final Path folder;
     private final List<TurnResults> results = new ArrayList<>();
 
     private EngineProgram(final Settings settings, final Path folder) {
         this.settings = settings;
         this.folder = folder;
-        parts = settings.parts(List.of(Part.values()));
-        if (parts.contains(Part.PEER) && among(Part.SMALL, Part.PROMISE).isEmpty()) {
+        parts = settings.parts(List.of(EnginePart.values()));
+        if (parts.contains(EnginePart.PEER) && among(EnginePart.SMALL, EnginePart.PROMISE).isEmpty()) {
             throw new IllegalArgumentException("PART=peer needs small or promise beside it");
         }
     }
@@ -75,7 +75,7 @@ public final class EngineProgram {
     }
 
     private List<TurnResults> run(final Distribution earlier) throws IOException, InterruptedException {
-        for (final Part part : among(Part.SMALL, Part.PROMISE, Part.LARGE, Part.SUSTAINED)) {
+        for (final EnginePart part : among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE, EnginePart.SUSTAINED)) {
             System.out.printf(
                     Locale.ROOT,
                     "%s: %,d instruments, %,d accounts; %s%n",
@@ -84,18 +84,18 @@ public final class EngineProgram {
                     part.shape.accounts(),
                     part.generate(folder, settings));
         }
-        alternate(among(Part.SMALL, Part.PROMISE, Part.LARGE), earlier, settings.count("ROUNDS", 1, 1));
-        alternate(among(Part.SUSTAINED), null, 1);
-        alternate(among(Part.STATE), earlier, 1);
+        alternate(among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE), earlier, settings.count("ROUNDS", 1, 1));
+        alternate(among(EnginePart.SUSTAINED), null, 1);
+        alternate(among(EnginePart.STATE), earlier, 1);
         return results;
     }
 
-    private void alternate(final List<Part> chosen, final Distribution earlier, final int rounds)
+    private void alternate(final List<EnginePart> chosen, final Distribution earlier, final int rounds)
             throws IOException, InterruptedException {
         if (chosen.isEmpty()) {
             return;
         }
-        final List<Part> shared = parts.contains(Part.PEER) ? among(Part.SMALL, Part.PROMISE) : List.of();
+        final List<EnginePart> shared = parts.contains(EnginePart.PEER) ? among(EnginePart.SMALL, EnginePart.PROMISE) : List.of();
         final TurnResults builds = new TurnResults(new ArrayList<>(), new ArrayList<>());
         final TurnResults peer = new TurnResults(new ArrayList<>(), List.of());
         for (int round = 1; round <= rounds; round++) {
@@ -116,12 +116,12 @@ public final class EngineProgram {
     }
 
     /** Returns the figures of each build; the first is this one. */
-    private List<Map<Figure, Double>> measure(final List<Distribution> builds, final List<Part> chosen)
+    private List<Map<Figure, Double>> measure(final List<Distribution> builds, final List<EnginePart> chosen)
             throws IOException, InterruptedException {
         final List<Map<Figure, Double>> figures = new ArrayList<>();
-        if (chosen.contains(Part.STATE)) {
+        if (chosen.contains(EnginePart.STATE)) {
             for (final Distribution build : builds) {
-                figures.add(runner(build, chosen).run(MeasuredProgram.class, STATE_OPTIONS));
+                figures.add(runner(build, chosen).run(MeasuredEngineProgram.class, STATE_OPTIONS));
             }
             return figures;
         }
@@ -129,7 +129,7 @@ public final class EngineProgram {
             final List<RunningProgram> programs = new ArrayList<>();
             for (final Distribution build : builds) {
                 final String label = programs.isEmpty() ? "" : "earlier build: ";
-                programs.add(runner(build, chosen).startAs("node", MeasuredProgram.class, overrides(), label, cleanup));
+                programs.add(runner(build, chosen).startAs("node", MeasuredEngineProgram.class, overrides(), label, cleanup));
             }
             RunningProgram.takeTurns(programs);
             for (final RunningProgram program : programs) {
@@ -139,18 +139,18 @@ public final class EngineProgram {
         return figures;
     }
 
-    private BuildRunner runner(final Distribution build, final List<Part> chosen) {
+    private BuildRunner runner(final Distribution build, final List<EnginePart> chosen) {
         return new BuildRunner(build, settings.asMap())
-                .with(MeasuredProgram.CYCLES, folder)
-                .with("PART", chosen.stream().map(Part::label).collect(Collectors.joining(",")));
+                .with(MeasuredEngineProgram.CYCLES, folder)
+                .with("PART", chosen.stream().map(EnginePart::label).collect(Collectors.joining(",")));
     }
 
-    private Map<Figure, Double> measurePeer(final List<Part> shared, final Map<Figure, Double> own) throws IOException {
+    private Map<Figure, Double> measurePeer(final List<EnginePart> shared, final Map<Figure, Double> own) throws IOException {
         final Map<Figure, Double> figures = new LinkedHashMap<>();
-        for (final Part part : shared) {
+        for (final EnginePart part : shared) {
             final String name = part.shape.name();
             final double rate = new ExchangeCorePeer(part.shape, new OrderCycle(part.file(folder)))
-                    .commandsPerSecond(Part.commands(settings), settings.count("TURNS", 5, 1));
+                    .commandsPerSecond(EnginePart.commands(settings), settings.count("TURNS", 5, 1));
             figures.put(new Figure(name + ".peer_commands_per_second", "commands/s"), rate);
             figures.put(
                     new Figure(name + ".ratio_to_peer", "x"),
@@ -172,7 +172,7 @@ public final class EngineProgram {
         return options;
     }
 
-    private List<Part> among(final Part... candidates) {
+    private List<EnginePart> among(final EnginePart... candidates) {
         return Stream.of(candidates).filter(parts::contains).toList();
     }
 }

@@ -25,7 +25,7 @@ final class Throughput {
         this.shape = shape;
         turns = settings.count("TURNS", 5, 1);
         warmups = settings.count("WARMUPS", 3, 1);
-        repetitions = Math.max(1, Part.commands(settings) / (cycle.to - cycle.from));
+        repetitions = Math.max(1, EnginePart.commands(settings) / (cycle.to - cycle.from));
         System.out.printf(Locale.ROOT, "%s: %s, up to %d per log entry%n", shape.name(), traffic, group);
         replay = new Replay(shape, cycle, traffic, group, shape.stepNs());
     }

@@ -14,14 +14,14 @@ final class GeneratedJournal {
 
     private final FrameStore frames = new FrameStore(false);
     private final Deque<Tick> hidden = new ArrayDeque<>();
-    private final Flow flow;
+    private final TraderFlow flow;
     private final JournalVenue venue;
     private final int rate;
     private long ticks;
     private Tick shown;
 
     /** Opens an exchange whose traders send {@code rate} orders in each second of cluster time. */
-    GeneratedJournal(final Flow flow, final int rate, final Traffic traffic, final long seed) {
+    GeneratedJournal(final TraderFlow flow, final int rate, final Traffic traffic, final long seed) {
         this.flow = flow;
         this.rate = rate;
         venue = new JournalVenue(frames, flow.accounts(), flow.markets(), traffic, seed);

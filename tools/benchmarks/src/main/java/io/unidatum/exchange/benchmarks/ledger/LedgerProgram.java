@@ -33,7 +33,7 @@ public final class LedgerProgram {
         Machine.print();
         final Settings settings = Settings.ofEnvironment().withDefaults(DEFAULTS);
         // A wrong setting is reported before an earlier build is compiled.
-        Part.chosen(settings);
+        LedgerPart.chosen(settings);
         LoadKind.chosen(settings);
         final int rate = rate(settings);
         final TurnResults results;
@@ -84,6 +84,6 @@ public final class LedgerProgram {
             throws IOException {
         return new BuildRunner(build, settings.asMap())
                 .with("FOLDER", cleanup.folder(settings, "bench-ledger"))
-                .startAs("ledger", MeasuredProgram.class, OPTIONS, label, cleanup);
+                .startAs("ledger", MeasuredLedgerProgram.class, OPTIONS, label, cleanup);
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Twenty market makers quote in ten markets, and cancel each quote after 50 to 150 ms. One order in 40 is a customer's
  * IOC order, which fills one quote on average. So 95 % of all orders are cancelled.
  */
-final class MakerFlow implements Flow {
+final class MakerFlow implements TraderFlow {
     private static final int MAKERS = 20;
     private static final int CUSTOMERS = 100;
     private static final int MARKETS = 10;

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * Every second order fills the one before it, in one market and without client order ids. First each account trades
  * once, so that it has a position. From then on the accounts are chosen at random.
  */
-final class TradingFlow implements Flow {
+final class TradingFlow implements TraderFlow {
     private static final int MAX_TICKS = 20;
     private static final int MAX_LOTS = 20;
 

@@ -25,8 +25,8 @@ record ManualFigures(Path repository) {
         throw new IllegalStateException(distribution + " is outside the repository: run this benchmark with make");
     }
 
-    List<Step> steps() throws IOException {
-        return Step.parse(source("steps.txt"));
+    List<BenchmarkExecution> steps() throws IOException {
+        return BenchmarkExecution.parse(source("steps.txt"));
     }
 
     /** Writes the page, its picture and the README's figures. If a result is missing, it changes none of them. */

@@ -26,7 +26,7 @@ public final class PageProgram {
         final Path defaultFolder = manual.repository().resolve("target/benchmarks/" + current.commit());
         final RunFolder folder = new RunFolder(
                 Path.of(settings.word("RUN", defaultFolder.toString())).toAbsolutePath());
-        final List<Step> steps = manual.steps();
+        final List<BenchmarkExecution> steps = manual.steps();
         final String from = folder.earlierBuild(steps, settings.word("FROM", ""));
         final int pending = folder.pending(steps).size();
         System.out.println("RUN=" + folder.path() + ": " + pending + " of " + steps.size() + " steps to measure");

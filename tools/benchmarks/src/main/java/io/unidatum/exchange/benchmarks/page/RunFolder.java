@@ -13,12 +13,12 @@ import java.util.Set;
  */
 record RunFolder(Path path) {
     /** Returns the steps that have not succeeded yet. */
-    List<Step> pending(final List<Step> steps) {
+    List<BenchmarkExecution> pending(final List<BenchmarkExecution> steps) {
         return steps.stream().filter(step -> !Files.exists(log(step))).toList();
     }
 
     /** Replaces the output of any previous attempt with the given facts, and returns the file to append to. */
-    Path begin(final Step step, final Map<String, String> facts) throws IOException {
+    Path begin(final BenchmarkExecution step, final Map<String, String> facts) throws IOException {
         Files.createDirectories(path);
         return Files.write(
                 partial(step),
@@ -28,14 +28,14 @@ record RunFolder(Path path) {
                         .toList());
     }
 
-    void complete(final Step step) throws IOException {
+    void complete(final BenchmarkExecution step) throws IOException {
         Files.move(partial(step), log(step));
     }
 
     /** Reads the outputs of the steps that have succeeded. */
-    Results read(final List<Step> steps) throws IOException {
+    Results read(final List<BenchmarkExecution> steps) throws IOException {
         final Results results = new Results();
-        for (final Step step : steps) {
+        for (final BenchmarkExecution step : steps) {
             if (Files.exists(log(step))) {
                 results.add(Files.readString(log(step)));
             }
@@ -48,7 +48,7 @@ record RunFolder(Path path) {
      *
      * @throws IllegalStateException if one is given, but the run began without.
      */
-    String earlierBuild(final List<Step> steps, final String given) throws IOException {
+    String earlierBuild(final List<BenchmarkExecution> steps, final String given) throws IOException {
         final Set<String> recorded = read(steps).fact("from");
         if (given.isEmpty()) {
             return recorded.stream().findFirst().orElse("");
@@ -64,7 +64,7 @@ record RunFolder(Path path) {
      *
      * @throws IllegalStateException if a step was measured under others.
      */
-    void requireSame(final List<Step> steps, final Map<String, String> conditions) throws IOException {
+    void requireSame(final List<BenchmarkExecution> steps, final Map<String, String> conditions) throws IOException {
         final Results results = read(steps);
         conditions.forEach((name, current) -> {
             final Set<String> recorded = results.fact(name);
@@ -75,11 +75,11 @@ record RunFolder(Path path) {
         });
     }
 
-    private Path log(final Step step) {
+    private Path log(final BenchmarkExecution step) {
         return path.resolve(step.id() + ".log");
     }
 
-    private Path partial(final Step step) {
+    private Path partial(final BenchmarkExecution step) {
         return path.resolve(step.id() + ".partial");
     }
 }

@@ -21,7 +21,7 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
      *
      * @throws IllegalStateException if a step failed, or the run began on another machine or JDK.
      */
-    void run(final List<Step> steps) throws IOException, InterruptedException {
+    void run(final List<BenchmarkExecution> steps) throws IOException, InterruptedException {
         final Map<String, String> facts = new HashMap<>();
         facts.put("machine", Machine.summary());
         facts.put("jdk", System.getProperty("java.vendor") + " " + Runtime.version());
@@ -32,17 +32,17 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         // The commit may differ, so that a run can go on after a benchmark is repaired. The page then names both.
         facts.put("commit", current.commit());
 
-        for (final Step step : folder.pending(steps)) {
+        for (final BenchmarkExecution step : folder.pending(steps)) {
             runStep(step, facts);
         }
-        final List<String> failed = folder.pending(steps).stream().map(Step::id).toList();
+        final List<String> failed = folder.pending(steps).stream().map(BenchmarkExecution::id).toList();
         if (!failed.isEmpty()) {
             throw new IllegalStateException("These steps failed: " + String.join(", ", failed)
                     + ". To repeat only them, run the same command with RUN=" + folder.path());
         }
     }
 
-    private void runStep(final Step step, final Map<String, String> commonFacts)
+    private void runStep(final BenchmarkExecution step, final Map<String, String> commonFacts)
             throws IOException, InterruptedException {
         final Map<String, String> facts = new HashMap<>(commonFacts);
         final Map<String, String> settings = new HashMap<>(step.settings());

@@ -32,15 +32,15 @@ final class ExchangeParts {
     }
 
     /** Warms up the separate code path of requests that are signed with API keys. */
-    void warmUp(final List<Part> parts) throws IOException, InterruptedException {
-        for (final Part part : parts) {
-            if (part == Part.SIGNED_OPEN || part == Part.SPOT_OPEN) {
+    void warmUp(final List<PathPart> parts) throws IOException, InterruptedException {
+        for (final PathPart part : parts) {
+            if (part == PathPart.SIGNED_OPEN || part == PathPart.SPOT_OPEN) {
                 signed(part, HttpParts.warmUpNs(settings));
             }
         }
     }
 
-    Sample run(final Part part) throws IOException, InterruptedException {
+    Sample run(final PathPart part) throws IOException, InterruptedException {
         return switch (part) {
             case IDLE -> idle();
             case BINARY_PAUSE -> binaryPause();
@@ -87,7 +87,7 @@ final class ExchangeParts {
             final Lags lags = new Lags(exchange);
             lags.watch(durationNs);
             final Sample sample = load.await();
-            lags.catchUp(Part.BATCH20.figure(), means);
+            lags.catchUp(PathPart.BATCH20.figure(), means);
             return sample;
         } finally {
             sessions.forEach(BinaryLoad::close);
@@ -108,18 +108,18 @@ final class ExchangeParts {
         }
     }
 
-    private Sample signed(final Part part, final long forNs) throws IOException, InterruptedException {
+    private Sample signed(final PathPart part, final long forNs) throws IOException, InterruptedException {
         if (signedOrders == null) {
             signedOrders = SignedOrders.withNewKeys(exchange, FIRST_ACCOUNT);
         }
-        final Supplier<ByteBuffer> orders = part == Part.SPOT_OPEN ? signedOrders::overSpot : signedOrders::overRest;
+        final Supplier<ByteBuffer> orders = part == PathPart.SPOT_OPEN ? signedOrders::overSpot : signedOrders::overRest;
         try (HttpLoad load =
                 new HttpLoad(exchange.ports().rest(0), HttpParts.connections(settings), connection -> orders)) {
             return load.open(HttpParts.intervalNs(settings), forNs);
         }
     }
 
-    private Sample trades(final Part part, final int subscribers) throws IOException, InterruptedException {
+    private Sample trades(final PathPart part, final int subscribers) throws IOException, InterruptedException {
         final long pauseNs = TimeUnit.SECONDS.toNanos(1) / settings.number("TRADES", 10, 1);
         try (FeedProbe probe = new FeedProbe(exchange.ports().rest(0));
                 FeedAudience audience =

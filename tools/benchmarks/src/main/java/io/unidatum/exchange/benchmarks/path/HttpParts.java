@@ -55,7 +55,7 @@ final class HttpParts implements AutoCloseable {
         return rates;
     }
 
-    Sample run(final Part part) throws IOException, InterruptedException {
+    Sample run(final PathPart part) throws IOException, InterruptedException {
         return switch (part) {
             case REST_PAUSE -> load.paused(PAUSE_MS, settings.count("PAUSES", PAUSES, 1));
             case REST -> load.closed(1, durationNs);

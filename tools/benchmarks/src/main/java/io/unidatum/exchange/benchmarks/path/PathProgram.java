@@ -31,12 +31,12 @@ public final class PathProgram {
     private static final long SETTLE_MS = 2_000;
 
     private final Settings settings = Settings.ofEnvironment();
-    private final List<Part> parts = settings.parts(List.of(Part.values()));
-    private final Map<Part, Comparison> comparisons = new EnumMap<>(Part.class);
+    private final List<PathPart> parts = settings.parts(List.of(PathPart.values()));
+    private final Map<PathPart, Comparison> comparisons = new EnumMap<>(PathPart.class);
     private final Means means = new Means();
 
     private PathProgram() {
-        parts.stream().filter(part -> part != Part.IDLE).forEach(part -> comparisons.put(part, part.comparison()));
+        parts.stream().filter(part -> part != PathPart.IDLE).forEach(part -> comparisons.put(part, part.comparison()));
     }
 
     public static void main(final String[] arguments) throws IOException, InterruptedException {
@@ -47,13 +47,13 @@ public final class PathProgram {
         System.out.println();
         program.comparisons.values().forEach(Comparison::printFigures);
         program.means.printFigures();
-        program.printRatio(Part.FIX_OPEN, Part.REST_OPEN);
-        program.printRatio(Part.SPOT_OPEN, Part.SIGNED_OPEN);
+        program.printRatio(PathPart.FIX_OPEN, PathPart.REST_OPEN);
+        program.printRatio(PathPart.SPOT_OPEN, PathPart.SIGNED_OPEN);
         System.exit(program.comparisons.values().stream().allMatch(Comparison::isValid) ? 0 : 1);
     }
 
     /** Prints a part's CPU time per order relative to that of the native REST API. */
-    private void printRatio(final Part part, final Part rest) {
+    private void printRatio(final PathPart part, final PathPart rest) {
         final double ratio = means.of(part.figure() + EXCHANGE_ALONE) / means.of(rest.figure() + EXCHANGE_ALONE);
         if (!Double.isNaN(ratio)) {
             Figures.print(part.figure() + "_cpu_to_rest", ratio, "x");
@@ -62,7 +62,7 @@ public final class PathProgram {
 
     private void run() throws IOException, InterruptedException {
         final boolean withPeer =
-                !settings.word("ECHO", "yes").equals("no") && parts.stream().anyMatch(Part::isRest);
+                !settings.word("ECHO", "yes").equals("no") && parts.stream().anyMatch(PathPart::isRest);
         for (int turn = 0; turn < settings.count("TURNS", 2, 1); turn++) {
             try (Cleanup cleanup = new Cleanup()) {
                 exchange(cleanup, false);
@@ -104,17 +104,17 @@ public final class PathProgram {
             }
             exchangeParts.warmUp(parts);
             Thread.sleep(SETTLE_MS);
-            for (final Part part : parts) {
+            for (final PathPart part : parts) {
                 final ProcessorTimes before = ProcessorTimes.read(pids);
                 final Sample sample = part.isRest() ? http.run(part) : exchangeParts.run(part);
                 final ProcessorTimes after = ProcessorTimes.read(pids);
                 if (isDurable) {
-                    if (part != Part.IDLE) {
+                    if (part != PathPart.IDLE) {
                         comparisons.get(part).addDurable(sample, flush);
                     }
                     continue;
                 }
-                if (part == Part.IDLE) {
+                if (part == PathPart.IDLE) {
                     System.out.println("  exchange " + part.figure());
                 } else {
                     comparisons.get(part).add(true, sample);
@@ -138,7 +138,7 @@ public final class PathProgram {
         final BareExchange bare = cleanup.add(new BareExchange(MEMBERS, folder));
         try (HttpParts http = new HttpParts(bare.port(), settings)) {
             http.warmUp();
-            for (final Part part : parts) {
+            for (final PathPart part : parts) {
                 if (part.isRest()) {
                     comparisons.get(part).add(false, http.run(part));
                 }

@@ -29,7 +29,7 @@ public final class NodeProgram {
         ctx.port = 0;
         ctx.raisedStake = true;
         ctx.blockIntervalMs = BLOCK_INTERVAL_MS;
-        ctx.transfersPerSecond = Part.POOLED.nodeRate(Settings.ofEnvironment());
+        ctx.transfersPerSecond = SettlementPart.POOLED.nodeRate(Settings.ofEnvironment());
         ctx.medianResponseMs = MEDIAN_RESPONSE_MS;
         try (DecoinDevnet node = DecoinDevnet.launch(ctx)) {
             Pause.watch(pause -> System.out.println(PAUSE + pause.endMs() + " " + pause.ms()));

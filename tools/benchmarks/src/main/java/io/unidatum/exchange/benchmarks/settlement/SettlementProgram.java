@@ -33,12 +33,12 @@ public final class SettlementProgram {
                 + " of the batch that covers it. The state machine and the ledger adapter share a JVM, and the journal"
                 + " is handed over in memory. The development node has a process of its own.");
         final Settings settings = Settings.ofEnvironment().withDefaults(DEFAULTS);
-        final List<Part> parts = settings.parts(List.of(Part.values()));
+        final List<SettlementPart> parts = settings.parts(List.of(SettlementPart.values()));
         final Map<Figure, Double> own = new LinkedHashMap<>();
         final Map<Figure, Double> earlier = new LinkedHashMap<>();
         try (Cleanup builds = new Cleanup()) {
             final Distribution earlierBuild = Distribution.earlier(settings, builds);
-            for (final Part part : parts) {
+            for (final SettlementPart part : parts) {
                 try (Cleanup cleanup = new Cleanup()) {
                     final RunningProgram first = start(Distribution.own(), "", part, settings, cleanup);
                     final List<RunningProgram> programs = new ArrayList<>(List.of(first));
@@ -61,7 +61,7 @@ public final class SettlementProgram {
     private static RunningProgram start(
             final Distribution build,
             final String label,
-            final Part part,
+            final SettlementPart part,
             final Settings settings,
             final Cleanup cleanup)
             throws IOException, InterruptedException {
@@ -72,6 +72,6 @@ public final class SettlementProgram {
                 .with("FOLDER", folder)
                 .with("NODE_URL", NodeProgram.start(part.nodeRate(settings), settings, log, cleanup))
                 .with("NODE_LOG", log)
-                .startAs("ledger", MeasuredProgram.class, OPTIONS, label, cleanup);
+                .startAs("ledger", MeasuredSettlementProgram.class, OPTIONS, label, cleanup);
     }
 }

@@ -13,7 +13,7 @@ class BookContestTest {
     @ParameterizedTest
     @ValueSource(strings = {"touch", "static", "swing", "crash", "mixed"})
     void shouldMakeTheSameTradesInAllEngines(final String name) {
-        final Flow flow = Flows.generate(name, MESSAGES, 7);
+        final BookFlow flow = Flows.generate(name, MESSAGES, 7);
 
         final List<Contest.Result> results = new Contest(Contest.ENGINES, 1, 0).run(flow, new Reports());
 

@@ -14,16 +14,16 @@ class PublicFlowTest {
 
     @Test
     void shouldGetTheSameReportsFromExchangeCore() throws NoSuchAlgorithmException {
-        final Flow flow = PublicFlow.FLASH_CRASH.generate(10_000, 1);
+        final BookFlow flow = PublicFlow.FLASH_CRASH.generate(10_000, 1);
 
         assertThat(hash(new ExchangeCoreEngine(), flow)).isEqualTo(hash(new PooledEngine(), flow));
     }
 
     @Test
     void shouldGiveTheHarnessAnEmptyBookAndTheReportsOfEachBatch() {
-        final long[] batch = new long[Flow.STRIDE * 100];
+        final long[] batch = new long[BookFlow.STRIDE * 100];
         final HarnessAdapter adapter = new HarnessAdapter(batch, 1);
-        final long[] messages = {Flow.head(Flow.NEW_GTC, true, 0), 7, 100, 5, Flow.NEW_IOC, 8, 101, 2};
+        final long[] messages = {BookFlow.head(BookFlow.NEW_GTC, true, 0), 7, 100, 5, BookFlow.NEW_IOC, 8, 101, 2};
         System.arraycopy(messages, 0, batch, 0, messages.length);
 
         assertThat(adapter.bestPrice(true)).isEqualTo(Long.MAX_VALUE);
@@ -38,7 +38,7 @@ class PublicFlowTest {
         assertThat(adapter.quantityAt(false, 100)).isZero();
     }
 
-    private static String hash(final BookEngine engine, final Flow flow) throws NoSuchAlgorithmException {
+    private static String hash(final BookEngine engine, final BookFlow flow) throws NoSuchAlgorithmException {
         final ReportLog log = new ReportLog();
         engine.run(flow, 0, flow.messages(), log);
         return log.sha256();

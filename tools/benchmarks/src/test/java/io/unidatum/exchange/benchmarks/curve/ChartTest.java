@@ -32,7 +32,7 @@ class ChartTest {
         assertThat(svg.getTextContent().lines()).containsSubsequence("10 µs", "1 ms", "100 s");
     }
 
-    private static Element draw(final Step... steps) throws Exception {
+    private static Element draw(final CurvePoint... steps) throws Exception {
         final String svg = Chart.draw(Map.of(Protocol.REST, List.of(steps)));
         return DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -40,10 +40,10 @@ class ChartTest {
                 .getDocumentElement();
     }
 
-    private static Step step(final int percent, final long micros) {
+    private static CurvePoint step(final int percent, final long micros) {
         final Sample sample = new Sample();
         sample.answered(true);
         sample.latency(TimeUnit.MICROSECONDS.toNanos(micros));
-        return new Step(percent, new Capacity(1_000, 1_000), new Throughput(sample, 0), 0);
+        return new CurvePoint(percent, new ClosedLoopRates(1_000, 1_000), new Throughput(sample, 0), 0);
     }
 }

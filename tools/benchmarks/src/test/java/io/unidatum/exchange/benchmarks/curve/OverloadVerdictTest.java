@@ -48,7 +48,7 @@ class OverloadVerdictTest {
 
     @Test
     void shouldJudgeThroughputByTheMedianTurnButElectionsByAll() {
-        final Step median = turn(second(79, 121), 0, 0);
+        final CurvePoint median = turn(second(79, 121), 0, 0);
         final OverloadVerdict verdict =
                 new OverloadVerdict(List.of(median, turn(second(120, 80), 0, 1), turn(second(70, 130), 0, 0)));
 
@@ -70,7 +70,7 @@ class OverloadVerdictTest {
         return new OverloadVerdict(List.of(turn(sample, catchUpNs, elections))).problems();
     }
 
-    private static Step turn(final Sample sample, final long catchUpNs, final long elections) {
-        return new Step(200, new Capacity(100, 100), new Throughput(sample, catchUpNs), elections);
+    private static CurvePoint turn(final Sample sample, final long catchUpNs, final long elections) {
+        return new CurvePoint(200, new ClosedLoopRates(100, 100), new Throughput(sample, catchUpNs), elections);
     }
 }

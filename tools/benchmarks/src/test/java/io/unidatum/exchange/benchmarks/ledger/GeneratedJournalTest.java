@@ -12,7 +12,7 @@ class GeneratedJournalTest {
 
     @Test
     void shouldTradeEverySecondOrderAtTheGivenRate() {
-        final Tick twoSeconds = generate(Part.TRADING, 11);
+        final Tick twoSeconds = generate(LedgerPart.TRADING, 11);
 
         assertThat(twoSeconds.orders()).isEqualTo(2 * RATE);
         assertThat(twoSeconds.trades()).isEqualTo(RATE);
@@ -20,7 +20,7 @@ class GeneratedJournalTest {
 
     @Test
     void shouldCancelNearlyAllQuotes() {
-        final Tick twoSeconds = generate(Part.MAKERS, 11);
+        final Tick twoSeconds = generate(LedgerPart.MAKERS, 11);
 
         // The quotes of the last 100 ms are still open, and one order in 40 is a customer's.
         final double cancels = twoSeconds.commands() - twoSeconds.orders();
@@ -30,15 +30,15 @@ class GeneratedJournalTest {
 
     @Test
     void shouldGiveEarlierEncodingsTheSameFlow() {
-        final Tick grouped = generate(Part.UUIDS, 11);
-        final Tick batched = generate(Part.UUIDS, 10);
+        final Tick grouped = generate(LedgerPart.UUIDS, 11);
+        final Tick batched = generate(LedgerPart.UUIDS, 10);
 
         assertThat(batched.commands()).isEqualTo(grouped.commands());
         assertThat(batched.trades()).isEqualTo(grouped.trades());
         assertThat(batched.frames()).isGreaterThan(grouped.frames());
     }
 
-    private static Tick generate(final Part part, final int encoding) {
+    private static Tick generate(final LedgerPart part, final int encoding) {
         final Traffic traffic = Traffic.of(new Settings(Map.of("ENCODING", Integer.toString(encoding))), 100);
         final GeneratedJournal journal = new GeneratedJournal(part.flow(1), RATE, traffic, 1);
         journal.prepareTicks(2 * GeneratedJournal.TICKS_PER_SECOND);

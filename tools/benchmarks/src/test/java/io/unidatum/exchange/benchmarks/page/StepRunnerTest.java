@@ -30,7 +30,7 @@ class StepRunnerTest {
             small  2  unused  engine TURNS=5
             """;
 
-    private static final List<Step> STEPS = Step.parse(PLAN);
+    private static final List<BenchmarkExecution> STEPS = BenchmarkExecution.parse(PLAN);
 
     @TempDir
     private Path root;

@@ -7,7 +7,7 @@ import org.agrona.collections.Long2LongHashMap;
  * The generator's view of the resting orders, used to pick one at random and to price new orders so that they cross
  * only when intended. This class is not on the measured path.
  */
-final class Books {
+final class GeneratorBooks {
     private static final long NONE = -1;
 
     private final int ticks;
@@ -23,7 +23,7 @@ final class Books {
     private int[] filled = new int[1024];
     private int count;
 
-    Books(final Shape shape) {
+    GeneratorBooks(final Shape shape) {
         ticks = shape.ticks();
         levels = new int[2 * shape.instruments() * ticks];
         best = new int[2 * shape.instruments()];

@@ -7,18 +7,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs parts of the engine benchmark on the jars of one build, in a JVM that {@link EngineProgram} starts. */
-public final class MeasuredProgram {
+public final class MeasuredEngineProgram {
     /** The setting for the folder with the flows. */
     static final String CYCLES = "BENCH_CYCLES";
 
-    private MeasuredProgram() {}
+    private MeasuredEngineProgram() {}
 
     public static void main(final String[] arguments) throws IOException {
         final Settings settings = Settings.ofEnvironment();
         final Path folder = Path.of(settings.word(CYCLES, ""));
         System.out.println("Options "
                 + String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        for (final Part part : settings.parts(List.of(Part.values()))) {
+        for (final EnginePart part : settings.parts(List.of(EnginePart.values()))) {
             switch (part) {
                 case STATE -> state(settings);
                 case SUSTAINED -> Endurance.run(new OrderCycle(part.file(folder)), settings);

@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.ledger;
 import io.unidatum.exchange.benchmarks.engine.JournalVenue;
 
 /** The behaviour of a group of traders. */
-interface Flow {
+interface TraderFlow {
     int accounts();
 
     int markets();

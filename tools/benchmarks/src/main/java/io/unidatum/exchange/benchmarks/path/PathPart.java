@@ -4,7 +4,7 @@ import io.unidatum.exchange.benchmarks.Comparison;
 import java.util.Locale;
 
 /** The load patterns of the path benchmark. Only the unsigned REST parts also run against the bare handler. */
-enum Part {
+enum PathPart {
     IDLE("nothing to do"),
     REST_PAUSE("REST, one order after a pause of a second"),
     REST("REST, one order after the other"),
@@ -24,7 +24,7 @@ enum Part {
 
     private final String description;
 
-    Part(final String description) {
+    PathPart(final String description) {
         this.description = description;
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The parts of the benchmark: four flows, and two further measurements in the database of {@link #TRADING}. */
-enum Part {
+enum LedgerPart {
     MAKERS,
     UUIDS,
     TRADING,
@@ -21,9 +21,9 @@ enum Part {
      *
      * @throws IllegalArgumentException if one of them lacks its flow.
      */
-    static List<Part> chosen(final Settings settings) {
-        final List<Part> parts = settings.parts(List.of(values()));
-        for (final Part part : parts) {
+    static List<LedgerPart> chosen(final Settings settings) {
+        final List<LedgerPart> parts = settings.parts(List.of(values()));
+        for (final LedgerPart part : parts) {
             if (!part.isFlow() && !parts.contains(TRADING)) {
                 throw new IllegalArgumentException("PART=" + part.label() + " needs trading beside it");
             }
@@ -35,7 +35,7 @@ enum Part {
         return this != COPY && this != IDLE;
     }
 
-    Flow flow(final long seed) {
+    TraderFlow flow(final long seed) {
         return switch (this) {
             case MAKERS -> new MakerFlow(false, seed);
             case UUIDS -> new MakerFlow(true, seed);

@@ -13,22 +13,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Runs the ledger benchmark on the jars of one build, in a JVM that {@link LedgerProgram} starts. */
-public final class MeasuredProgram {
+public final class MeasuredLedgerProgram {
     private static final int VALID_MS = 100;
     private static final int LONE_ORDERS = 500;
     private static final long LONE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Settings settings = Settings.ofEnvironment();
-    private final List<Part> parts = Part.chosen(settings);
+    private final List<LedgerPart> parts = LedgerPart.chosen(settings);
     private final BenchmarkPostgres postgres;
 
-    private MeasuredProgram(final BenchmarkPostgres postgres) {
+    private MeasuredLedgerProgram(final BenchmarkPostgres postgres) {
         this.postgres = postgres;
     }
 
     public static void main(final String[] arguments) {
         try (BenchmarkPostgres postgres = BenchmarkPostgres.start(Settings.ofEnvironment())) {
-            new MeasuredProgram(postgres).run();
+            new MeasuredLedgerProgram(postgres).run();
         } catch (final IOException | SQLException | RuntimeException ex) {
             ex.printStackTrace();
             System.exit(1);
@@ -40,29 +40,29 @@ public final class MeasuredProgram {
         // Autovacuum would visit some loads and miss others. Each load vacuums what it changed instead.
         postgres.execute("postgres", "ALTER SYSTEM SET autovacuum = off");
         postgres.execute("postgres", "SELECT pg_reload_conf()");
-        for (final Part part : parts) {
+        for (final LedgerPart part : parts) {
             if (part.isFlow()) {
                 measure(part);
             }
         }
     }
 
-    private void measure(final Part part) throws IOException, SQLException {
+    private void measure(final LedgerPart part) throws IOException, SQLException {
         final long seed = settings.number("SEED", 1, 0);
-        final Flow flow = part.flow(seed);
+        final TraderFlow flow = part.flow(seed);
         final Traffic traffic = Traffic.of(settings, VALID_MS);
         final GeneratedJournal journal = new GeneratedJournal(flow, LedgerProgram.rate(settings), traffic, seed);
         try (MeasuredLedger ledger = new MeasuredLedger(postgres, part.label(), journal, settings)) {
             final FlowRun run = new FlowRun(ledger, postgres.pid(), settings);
             run.warmUp(flow.accounts(), traffic.hasGroups());
-            if (part == Part.TRADING && parts.contains(Part.IDLE)) {
+            if (part == LedgerPart.TRADING && parts.contains(LedgerPart.IDLE)) {
                 // The other build may still be warming up until it has passed the baton too.
                 Baton.pass();
                 timeLoneOrders(ledger);
             }
             for (final LoadKind load : LoadKind.chosen(settings)) {
                 final FlowRun.Result result = run.measure(part.label() + "." + load.label(), load);
-                if (part == Part.TRADING && load == LoadKind.SATURATED) {
+                if (part == LedgerPart.TRADING && load == LoadKind.SATURATED) {
                     printPromise(ledger, result);
                 }
             }
@@ -78,7 +78,7 @@ public final class MeasuredProgram {
             throws IOException, SQLException {
         Figures.print("rows_per_second", result.writesPerSecond(), "rows/s");
         Figures.print("trades_per_second", result.trades() / result.seconds(), "trades/s");
-        if (parts.contains(Part.COPY)) {
+        if (parts.contains(LedgerPart.COPY)) {
             // The tables also hold the rows from before this load, which get transactions of the same size.
             final long rows = ledger.journal.shown().ordersAndTrades();
             final long transactions = result.transactions() * rows / (result.orders() + result.trades());

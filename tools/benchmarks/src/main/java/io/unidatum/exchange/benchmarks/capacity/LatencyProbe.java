@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Sends one order after another over REST in the background, and records the longest wait for an acknowledgement. */
-final class Probe implements AutoCloseable {
+final class LatencyProbe implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Trader trader;
@@ -23,7 +23,7 @@ final class Probe implements AutoCloseable {
     private volatile long acknowledgedNs = System.nanoTime();
     private volatile long longestNs;
 
-    Probe(final RunningExchange exchange) {
+    LatencyProbe(final RunningExchange exchange) {
         trader = exchange.trader(1002);
         thread.start();
     }

@@ -6,7 +6,7 @@ package io.unidatum.exchange.benchmarks.curve;
  * @param sustainable the rate with which the ledger and market data keep up.
  * @param acknowledged the rate of order entry alone.
  */
-record Capacity(double sustainable, double acknowledged) {
+record ClosedLoopRates(double sustainable, double acknowledged) {
     private static final double MIN_OVERLOAD = 1.3;
 
     /**

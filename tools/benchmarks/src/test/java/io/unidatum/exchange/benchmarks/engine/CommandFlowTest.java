@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the generated flows have the intended mix, and the same effect in every form in which they are sent. */
-class FlowTest {
+class CommandFlowTest {
     private static final int COMMANDS = 20_000;
     private static final long VALID_NS = 1_000_000;
     private static final Shape SMALL = new Shape("small", 1, 500, 1_000, 1 << 12, 400);

@@ -12,8 +12,8 @@ import io.unidatum.exchange.sbe.event.TradeDecoder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
-/** Applies the generator's journal events to {@link Books}, and counts events and trades. */
-final class EventReader {
+/** Applies the generator's journal events to {@link GeneratorBooks}, and counts events and trades. */
+final class GeneratorEvents {
     private static final int FRAME_ALIGNMENT = 32;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -23,7 +23,7 @@ final class EventReader {
     private final TradeDecoder trade = new TradeDecoder();
     private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
     private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
-    private final Books books;
+    private final GeneratorBooks books;
     private final RecordingRing ring;
     private long position;
     private long trades;
@@ -35,7 +35,7 @@ final class EventReader {
     private long clientNumber;
     private int filled;
 
-    EventReader(final Books books, final RecordingRing ring) {
+    GeneratorEvents(final GeneratorBooks books, final RecordingRing ring) {
         this.books = books;
         this.ring = ring;
         position = ring.position();
@@ -82,7 +82,7 @@ final class EventReader {
         switch (header.templateId()) {
             case OrderRestedDecoder.TEMPLATE_ID -> {
                 rested.wrapAndApplyHeader(buffer, at, header);
-                final int book = Books.book((int) rested.instrumentId() - 1, rested.side() == Side.BUY);
+                final int book = GeneratorBooks.book((int) rested.instrumentId() - 1, rested.side() == Side.BUY);
                 books.add(
                         rested.orderId(),
                         clientNumber,

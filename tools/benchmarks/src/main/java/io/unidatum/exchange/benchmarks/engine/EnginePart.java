@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** The parts of the engine benchmark. */
-enum Part {
+enum EnginePart {
     /** The mixed flow in one market. */
     SMALL(Shape.SMALL),
     /** New limit orders into an empty book. */
@@ -25,12 +25,12 @@ enum Part {
     /** Null if the part has no flow of its own. */
     final Shape shape;
 
-    Part(final Shape shape) {
+    EnginePart(final Shape shape) {
         this.shape = shape;
     }
 
     static int commands(final Settings settings) {
-        return settings.count("COMMANDS", 2_000_000, Flow.PERIOD);
+        return settings.count("COMMANDS", 2_000_000, CommandFlow.PERIOD);
     }
 
     String label() {

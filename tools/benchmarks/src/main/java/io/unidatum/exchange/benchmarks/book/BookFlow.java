@@ -4,7 +4,7 @@ package io.unidatum.exchange.benchmarks.book;
  * A sequence of order book messages, each encoded as four longs: header (kind, side and user), order id, price and
  * quantity. The first {@code fill} messages populate the book and are not measured.
  */
-record Flow(String name, long[] words, int fill, int messages) {
+record BookFlow(String name, long[] words, int fill, int messages) {
     static final int STRIDE = 4;
     static final int NEW_GTC = 0;
     static final int NEW_IOC = 1;

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Measures one part on the build whose jars it runs on. {@link SettlementProgram} starts it and its node. */
-public final class MeasuredProgram {
+public final class MeasuredSettlementProgram {
     private static final double MEAN_GOAL_MS = 100;
     private static final double P99_GOAL_MS = 250;
     private static final double GROWTH_LIMIT = 1.5;
@@ -29,20 +29,20 @@ public final class MeasuredProgram {
     private final int warmup = settings.count("WARMUP", 20, 1);
     private final int trades = settings.count("TRADES", 1_000, 1);
     private final int accounts = settings.count("ACCOUNTS", 1_000, 2);
-    private final Part part = Part.valueOf(settings.word("PART", ""));
+    private final SettlementPart part = SettlementPart.valueOf(settings.word("PART", ""));
     private final int step = settings.count("STEP", 15, 3);
     private final List<Pause> pauses = new CopyOnWriteArrayList<>();
     private final List<Turn> measured = new ArrayList<>();
     private final BenchmarkPostgres postgres;
 
-    private MeasuredProgram(final BenchmarkPostgres postgres) {
+    private MeasuredSettlementProgram(final BenchmarkPostgres postgres) {
         this.postgres = postgres;
     }
 
     public static void main(final String[] arguments) throws Exception {
         boolean isDone = false;
         try (BenchmarkPostgres postgres = BenchmarkPostgres.start(Settings.ofEnvironment())) {
-            isDone = new MeasuredProgram(postgres).run();
+            isDone = new MeasuredSettlementProgram(postgres).run();
         } catch (final Exception ex) {
             ex.printStackTrace();
         }
@@ -52,7 +52,7 @@ public final class MeasuredProgram {
     private boolean run() throws Exception {
         // The other build's node and PostgreSQL start before anything is measured.
         Baton.pass();
-        return part == Part.SEGREGATED ? segregated() : pooled(part == Part.SLOW ? "slow_" : "");
+        return part == SettlementPart.SEGREGATED ? segregated() : pooled(part == SettlementPart.SLOW ? "slow_" : "");
     }
 
     private boolean pooled(final String prefix) throws Exception {

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
  * @param name the name in {@code steps.txt}, which all rounds share.
  * @param takesFrom true if the benchmark is given the earlier build as {@code FROM}, or else {@code FROM=none}.
  */
-record Step(String name, int round, boolean takesFrom, String benchmark, Map<String, String> settings) {
+record BenchmarkExecution(String name, int round, boolean takesFrom, String benchmark, Map<String, String> settings) {
     private static final Pattern LINE = Pattern.compile("(?<name>\\w+) +(?<rounds>[1-9]) +"
             + "(?<earlier>unused|passed) +(?<benchmark>\\w+)(?<settings>( +\\w+=\\S+)*) *");
     private static final Pattern SETTING = Pattern.compile("(\\w+)=(\\S+)");
 
     /** Parses the content of {@code steps.txt}, and returns the steps in the order in which they run. */
-    static List<Step> parse(final String text) {
+    static List<BenchmarkExecution> parse(final String text) {
         return text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .flatMap(line -> parseLine(line).stream())
@@ -39,7 +39,7 @@ record Step(String name, int round, boolean takesFrom, String benchmark, Map<Str
                 .collect(Collectors.joining("", "bench NAME=" + benchmark, ""));
     }
 
-    private static List<Step> parseLine(final String line) {
+    private static List<BenchmarkExecution> parseLine(final String line) {
         final Matcher columns = LINE.matcher(line);
         if (!columns.matches()) {
             throw new IllegalArgumentException("steps.txt has a malformed line: " + line);
@@ -52,9 +52,9 @@ record Step(String name, int round, boolean takesFrom, String benchmark, Map<Str
                 .results()
                 .forEach(setting -> settings.put(setting.group(1), setting.group(2)));
 
-        final List<Step> steps = new ArrayList<>();
+        final List<BenchmarkExecution> steps = new ArrayList<>();
         for (int round = 1; round <= Integer.parseInt(columns.group("rounds")); round++) {
-            steps.add(new Step(name, round, takesFrom, benchmark, settings));
+            steps.add(new BenchmarkExecution(name, round, takesFrom, benchmark, settings));
         }
         return steps;
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param percent the offered load relative to the sustainable load.
  * @param elections the sum of the nodes' elections during the step.
  */
-record Step(int percent, Capacity capacity, Throughput result, long elections) {
+record CurvePoint(int percent, ClosedLoopRates capacity, Throughput result, long elections) {
     static final String HEADING =
             "   load  offered/s accepted/s  refused   p50 ms   p99 ms p99.9 ms  catch-up ms  elections";
 

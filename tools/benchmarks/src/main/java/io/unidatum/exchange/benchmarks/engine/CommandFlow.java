@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Every command is applied to the generator's state machine to track the open orders. Crossing IOC orders are sized
  * to keep the number of resting orders near its target.
  */
-final class Flow {
+final class CommandFlow {
     static final int PERIOD = 20;
     private static final int MAX_LOTS = 100;
     private static final int CROSSING_TICKS = 50;
@@ -32,8 +32,8 @@ final class Flow {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandRules.MAX_FIXED_LENGTH]);
     private final CommandEncoders encoders;
     private final RandomNumbers random;
-    private final Books books;
-    private final EventReader events;
+    private final GeneratorBooks books;
+    private final GeneratorEvents events;
     private long now;
     private int account;
     private long validUntil;
@@ -41,14 +41,14 @@ final class Flow {
     private long oldestOrderId;
     private boolean namesByClient;
 
-    Flow(final Shape shape, final Venue venue, final long seed, final OrderCycle.Writer cycle) {
+    CommandFlow(final Shape shape, final Venue venue, final long seed, final OrderCycle.Writer cycle) {
         this.shape = shape;
         this.cycle = cycle;
         machine = venue.machine;
         encoders = new CommandEncoders(seed);
         random = new RandomNumbers(seed + 1);
-        books = new Books(shape);
-        events = new EventReader(books, venue.ring);
+        books = new GeneratorBooks(shape);
+        events = new GeneratorEvents(books, venue.ring);
         now = machine.time();
     }
 
@@ -91,7 +91,7 @@ final class Flow {
     void limitOrders(final int orders, final int maxResting) {
         for (int i = 0; i < orders; i++) {
             final boolean buy = random.next(2) == 0;
-            final int touch = books.best(Books.book(0, !buy));
+            final int touch = books.best(GeneratorBooks.book(0, !buy));
             if (random.next(100) < TRADING_PERCENT && touch >= 0 && touch < shape.ticks()) {
                 stamp(random.next(shape.accounts()));
                 counts.crossing += play(order(0, buy, TimeInForce.GTC, touch, 1 + random.next(MAX_LOTS)));
@@ -124,8 +124,8 @@ final class Flow {
     private int cross() {
         stamp(random.next(shape.accounts()));
         final int instrument = Opening.instrumentOf(shape, account, random.next(2));
-        final int bid = books.best(Books.book(instrument, true));
-        final int ask = books.best(Books.book(instrument, false));
+        final int bid = books.best(GeneratorBooks.book(instrument, true));
+        final int ask = books.best(GeneratorBooks.book(instrument, false));
         // Mean reversion: the further the price has drifted, the more likely an order that pushes it back.
         final int away = bid < 0 || ask >= shape.ticks() ? 0 : (bid + ask) / 2 - shape.priceInTheMiddle();
         final boolean buy = random.next(shape.ticks()) - shape.ticks() / 2 > 4 * away;
@@ -154,8 +154,8 @@ final class Flow {
     private int restingPrice(final int instrument, final boolean buy) {
         final int draw = random.next(100);
         final int distance = 1 + random.next(draw < 60 ? 5 : draw < 90 ? 30 : 300);
-        final int opposite = books.best(Books.book(instrument, !buy));
-        final int own = books.best(Books.book(instrument, buy));
+        final int opposite = books.best(GeneratorBooks.book(instrument, !buy));
+        final int own = books.best(GeneratorBooks.book(instrument, buy));
         final int price;
         if (opposite >= 0 && opposite < shape.ticks()) {
             price = buy ? opposite - distance : opposite + distance;

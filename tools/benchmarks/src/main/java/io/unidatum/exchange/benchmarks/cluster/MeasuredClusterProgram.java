@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Runs one turn with the client and the nodes of one build, in a JVM that {@link ClusterBuildsProgram} starts. */
-public final class MeasuredProgram {
+public final class MeasuredClusterProgram {
     /** The setting for the file with the flow. */
     static final String CYCLE = "BENCH_CYCLE";
 
@@ -24,11 +24,11 @@ public final class MeasuredProgram {
     private Turn.Result best;
     private double notAcceptedPercent;
 
-    private MeasuredProgram() {}
+    private MeasuredClusterProgram() {}
 
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final Settings settings = Settings.ofEnvironment();
-        final MeasuredProgram program = new MeasuredProgram();
+        final MeasuredClusterProgram program = new MeasuredClusterProgram();
         System.out.println(Turn.traffic(settings));
         try (Cleanup cleanup = new Cleanup()) {
             // The nodes run nothing but their own build, with its class cache.
@@ -50,7 +50,7 @@ public final class MeasuredProgram {
         System.exit(0);
     }
 
-    private void onResult(final Part part, final Turn.Result result) {
+    private void onResult(final ClusterPart part, final Turn.Result result) {
         final Sample sample = result.sample();
         final String name = part.label();
         System.out.printf(

@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.settlement;
 import io.unidatum.exchange.benchmarks.Settings;
 
 /** The parts of the benchmark. Each has a DeCoin node and a database of its own. */
-enum Part {
+enum SettlementPart {
     POOLED,
     SLOW,
     SEGREGATED;
