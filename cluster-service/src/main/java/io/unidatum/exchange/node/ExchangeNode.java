@@ -202,7 +202,7 @@ public final class ExchangeNode implements AutoCloseable {
     }
 
     /** Simulates a crash by stopping the node without notifying its peers. For tests. */
-    void abort() {
+    public void abort() {
         if (isClosed.compareAndSet(false, true)) {
             errors.onEnding();
             contexts.mute();
@@ -221,11 +221,11 @@ public final class ExchangeNode implements AutoCloseable {
     }
 
     /** Returns the latest status published by the service. */
-    ServiceFacts facts() {
+    public ServiceFacts facts() {
         return health.facts();
     }
 
-    String electionState() {
+    public String electionState() {
         return electionTrace.state();
     }
 

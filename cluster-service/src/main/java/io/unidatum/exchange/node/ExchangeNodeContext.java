@@ -78,7 +78,7 @@ public final class ExchangeNodeContext {
     public IdleStrategies idleStrategy = IdleStrategies.ADAPTIVE;
 
     /** The clock used to measure heartbeat timeouts and, on the leader, to timestamp commands. */
-    SlewedClock clock = new SlewedClock();
+    public SlewedClock clock = new SlewedClock();
 
     public int maxConcurrentSessions = 200;
 
@@ -108,10 +108,10 @@ public final class ExchangeNodeContext {
     long serviceJoinTimeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     /** The checksum that the archive adds to each recorded frame. Tests may replace it. */
-    Checksum recordChecksum = new FrameChecksum();
+    public Checksum recordChecksum = new FrameChecksum();
 
     /** A test hook. While it returns true, a snapshot pauses before writing its last message. */
-    BooleanSupplier isSnapshotHeld = () -> false;
+    public BooleanSupplier isSnapshotHeld = () -> false;
 
     /** Measures the free bytes on the disk of a folder, before a repair copies data to it. */
     ToLongFunction<Path> usableSpace =
@@ -129,7 +129,7 @@ public final class ExchangeNodeContext {
     public Runnable terminationHandler = () -> {};
 
     /** Creates the service that the node hosts. Benchmarks may replace it. */
-    Function<ServiceContext, ClusteredService> service = ExchangeService::new;
+    public Function<ServiceContext, ClusteredService> service = ExchangeService::new;
 
     /**
      * Validates the configuration and fills in derived defaults.

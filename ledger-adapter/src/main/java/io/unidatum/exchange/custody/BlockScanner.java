@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>A block's records and the scan height are committed in one transaction, so each block is recorded exactly once. A
  * reorg shows as a mismatch with the stored block hashes, and the scanner then rolls back to the common ancestor.
  */
-final class BlockScanner {
+public final class BlockScanner {
     private static final Logger LOGGER = LoggerFactory.getLogger(BlockScanner.class);
 
     /** The number of blocks per step while catching up. */
@@ -54,7 +54,7 @@ final class BlockScanner {
     private boolean hasAllAddresses;
 
     /** Resumes at the recorded height. A new scan starts at {@code first_block} if set, or else after the tip. */
-    BlockScanner(final NetworkSession session) throws SQLException, NodeException {
+    public BlockScanner(final NetworkSession session) throws SQLException, NodeException {
         this.session = session;
         name = session.name();
         records = new BlockRecords(session);
@@ -80,17 +80,17 @@ final class BlockScanner {
                 .forEach(block -> hashes.put(block.getKey(), block.getValue()));
     }
 
-    long nextHeight() {
+    public long nextHeight() {
         return nextHeight;
     }
 
     /** Whether the last step reached the chain tip. */
-    boolean isUpToDate() {
+    public boolean isUpToDate() {
         return upToDate;
     }
 
     /** Reads some blocks, and returns the amount of work done. */
-    int doWork(final Head head) throws SQLException, NodeException {
+    public int doWork(final Head head) throws SQLException, NodeException {
         if (!hasAllAddresses && !recordAddresses()) {
             return 1;
         }

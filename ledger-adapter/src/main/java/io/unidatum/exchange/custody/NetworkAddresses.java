@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Maps deposit addresses to accounts. The table {@code network_addresses} is only an index: an address is derived again
  * before it is shown or credited, so write access to PostgreSQL cannot redirect a deposit. Thread safe.
  */
-final class NetworkAddresses {
+public final class NetworkAddresses {
     /**
      * How long the alarm about a wrong row stays active. The row is corrected immediately, so the alarm must outlast it
      * for monitoring to notice.
@@ -47,7 +47,7 @@ final class NetworkAddresses {
     private final Addresses own;
     private final NetworkAlerts alerts;
 
-    NetworkAddresses(final NetworkSettings settings, final NetworkAlerts alerts) {
+    public NetworkAddresses(final NetworkSettings settings, final NetworkAlerts alerts) {
         name = settings.name();
         own = new Addresses(settings);
         this.alerts = alerts;
@@ -58,7 +58,7 @@ final class NetworkAddresses {
     }
 
     /** Returns an existing account's deposit address, after recording it so that the scanner finds its deposits. */
-    String issueAddress(final Connection connection, final int account) throws SQLException {
+    public String issueAddress(final Connection connection, final int account) throws SQLException {
         final String address = record(connection, account, true);
         Sql.change(connection, MARK_ISSUED, name, (long) account);
         return address;

@@ -13,14 +13,14 @@ import org.slf4j.event.Level;
  * A network's active alerts, keyed by subject. An alert expires unless it is raised again, so callers raise it each
  * time they detect the problem. Thread safe.
  */
-final class NetworkAlerts {
+public final class NetworkAlerts {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkAlerts.class);
     private static final int MAX_KEPT = 1_000;
 
     private final String network;
     private final Map<String, Alert> all = new LinkedHashMap<>();
 
-    NetworkAlerts(final String network) {
+    public NetworkAlerts(final String network) {
         this.network = network;
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The dependencies shared by the components on a network's thread, valid for one term of the adapter. */
-record NetworkSession(
+public record NetworkSession(
         NetworkSettings settings,
         Nodes nodes,
         NetworkAddresses addresses,

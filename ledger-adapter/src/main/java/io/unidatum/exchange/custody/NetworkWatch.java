@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * in each term of the adapter. It has its own thread and may block. {@link #health()} and {@link #routes()} are thread
  * safe.
  */
-final class NetworkWatch implements Agent {
+public final class NetworkWatch implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(NetworkWatch.class);
     private static final String STALE = "stale";
     private static final String VAULT = "vault";
@@ -37,7 +37,7 @@ final class NetworkWatch implements Agent {
             "SELECT FROM network_deposits WHERE network = ? AND state = 'seen' LIMIT 1";
 
     /** Hosted nodes charge per request, so the poll interval is multiplied by this factor while idle. */
-    static final int POLLS_AT_REST = 4;
+    public static final int POLLS_AT_REST = 4;
 
     private final NetworkSettings settings;
     private final CustodyContext context;

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Queries all nodes of a network, so that no single node has to be trusted. Not thread safe. */
-final class Nodes {
+public final class Nodes {
     /** The maximum number of deposits cached between scanning and crediting. */
     private static final int MAX_AGREED = 10_000;
 
@@ -36,7 +36,7 @@ final class Nodes {
 
     private final Map<List<Object>, List<Block>> read = new HashMap<>();
 
-    Nodes(final NetworkSettings settings) {
+    public Nodes(final NetworkSettings settings) {
         this.settings = settings;
         all = NetworkFile.open(settings);
         balances = settings.nodes().stream().map(EthereumBalances::new).toList();
@@ -59,7 +59,7 @@ final class Nodes {
     }
 
     /** Returns the lowest tip among the nodes. This starts a new step and clears the block caches. */
-    Head head() throws NodeException {
+    public Head head() throws NodeException {
         read.clear();
         hashes.clear();
         return AsyncRequest.each(all, Network::head).stream().reduce(Head::and).orElseThrow();

@@ -98,7 +98,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Adds a virtual WebAuthn platform authenticator that always verifies the user. */
-    void addAuthenticator() {
+    public void addAuthenticator() {
         driver.addVirtualAuthenticator(new VirtualAuthenticatorOptions()
                 .setProtocol(VirtualAuthenticatorOptions.Protocol.CTAP2)
                 .setTransport(VirtualAuthenticatorOptions.Transport.INTERNAL)
@@ -122,12 +122,12 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Moves the browser to another time zone, such as "America/Los_Angeles". */
-    void moveTo(final String zone) {
+    public void moveTo(final String zone) {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
     }
 
     /** Runs a script with one of the page's modules imported as {@code module}. */
-    Object use(final String module, final String script) {
+    public Object use(final String module, final String script) {
         return run("return import(new URL('" + module + "', document.querySelector('script[type=module]').src))"
                 + ".then(module => {" + script + "})");
     }
@@ -157,7 +157,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Clicks at a pixel offset from an element's centre. */
-    void click(final String selector, final int right, final int down) {
+    public void click(final String selector, final int right, final int down) {
         act(selector, element -> new Actions(driver)
                 .moveToElement(element, right, down)
                 .click()
@@ -165,7 +165,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Double-clicks where an element is. The page may change in between, as it can between a person's clicks. */
-    void doubleClick(final String selector, final Runnable between) {
+    public void doubleClick(final String selector, final Runnable between) {
         act(selector, element -> {
             final Rectangle box = element.getRect();
             click(box, 1);
@@ -184,12 +184,12 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    void hover(final String selector) {
+    public void hover(final String selector) {
         act(selector, element -> new Actions(driver).moveToElement(element).perform());
     }
 
     /** Drags an element by a pixel offset, with a mouse or a finger. */
-    void drag(final PointerInput.Kind kind, final String selector, final int right, final int down) {
+    public void drag(final PointerInput.Kind kind, final String selector, final int right, final int down) {
         act(selector, element -> new Actions(driver)
                 .setActivePointer(kind, kind.name())
                 .clickAndHold(element)
@@ -243,9 +243,9 @@ public final class Browser implements AutoCloseable {
     }
 
     /** The page's memory use after garbage collection: JavaScript heap size, DOM nodes and event listeners. */
-    record Weight(long heapBytes, long nodes, long listeners) {}
+    public record Weight(long heapBytes, long nodes, long listeners) {}
 
-    Weight weigh() {
+    public Weight weigh() {
         driver.executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
         final Map<String, Object> heap = driver.executeCdpCommand("Runtime.getHeapUsage", Map.of());
         final Map<String, Object> counters = driver.executeCdpCommand("Memory.getDOMCounters", Map.of());

@@ -77,7 +77,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     private final Consumer<ExchangeNodeContext> settings;
     private final MediaDriver clientDriver;
 
-    ExchangeTestCluster(final int size, final Consumer<ExchangeNodeContext> settings) throws IOException {
+    public ExchangeTestCluster(final int size, final Consumer<ExchangeNodeContext> settings) throws IOException {
         this.settings = settings;
         folder = TestFolders.create("exchange-cluster");
         final String hosts = IntStream.range(0, size).mapToObj(i -> "127.0.0.1").collect(Collectors.joining(","));
@@ -396,7 +396,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     /** Returns the position of the newest complete snapshot. A restart ignores one that has only the service's part. */
-    long newestSnapshot(final int memberId) {
+    public long newestSnapshot(final int memberId) {
         final SnapshotList.Snapshot newest =
                 SnapshotList.read(dataDir(memberId).resolve("cluster")).newest();
         return newest == null ? -1 : newest.logPosition();
@@ -441,7 +441,7 @@ public final class ExchangeTestCluster implements AutoCloseable {
     }
 
     /** Whether a member is running, is the leader and has finished its election. */
-    boolean isLeading(final int memberId) {
+    public boolean isLeading(final int memberId) {
         final ExchangeNode node = nodes[memberId];
         return node != null
                 && node.facts().role() == Cluster.Role.LEADER

@@ -75,7 +75,7 @@ public final class TestSession implements AutoCloseable {
         }
     }
 
-    void connectOnce(final long timeoutNs) {
+    public void connectOnce(final long timeoutNs) {
         close();
         cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(aeronDirectoryName)
@@ -124,12 +124,12 @@ public final class TestSession implements AutoCloseable {
     }
 
     /** Offers a command unchanged and without blocking, and returns whether it was sent. */
-    boolean offerAsItIs(final TestCommands.Command command) {
+    public boolean offerAsItIs(final TestCommands.Command command) {
         return cluster.offer(command.buffer(), 0, command.buffer().capacity()) > 0;
     }
 
     /** Sends a command with another session's id. That session receives the response. */
-    void offerInSessionOf(final TestSession other, final TestCommands.Command command) {
+    public void offerInSessionOf(final TestSession other, final TestCommands.Command command) {
         final int length = command.buffer().capacity();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH + length]);
         new SessionMessageHeaderEncoder()
@@ -144,7 +144,7 @@ public final class TestSession implements AutoCloseable {
     }
 
     /** Waits for the response to the last command offered with this session's id. */
-    TestOutcome awaitOutcome() {
+    public TestOutcome awaitOutcome() {
         ExchangeTestCluster.await("an answer", () -> {
             poll();
             return listener.outcome != null;
