@@ -132,7 +132,7 @@ public final class ExchangeCommand implements Runnable {
         root.addSubcommand(new CommandLine.HelpCommand());
         added().forEach(root::addSubcommand);
         DevOnlyCommand.addMissing(root);
-        return configured(root, source);
+        return CommandLines.configured(root, source);
     }
 
     /**
@@ -147,7 +147,7 @@ public final class ExchangeCommand implements Runnable {
                                 command.getAnnotation(Command.class).name()))
                         .filter(command -> !NeedsAllCommands.class.isAssignableFrom(command))
                         .findFirst();
-        return only.map(command -> configured(root(source).addSubcommand(command), source))
+        return only.map(command -> CommandLines.configured(root(source).addSubcommand(command), source))
                 .orElseGet(() -> commandLine(source));
     }
 
@@ -156,26 +156,7 @@ public final class ExchangeCommand implements Runnable {
     }
 
     private static CommandLine root(final SettingSource source) {
-        return new CommandLine(new ExchangeCommand(), new CommandFactory(source));
-    }
-
-    private static CommandLine configured(final CommandLine commandLine, final SettingSource source) {
-        commandLine.setDefaultValueProvider(source);
-        commandLine.setParameterExceptionHandler(new ParameterErrors(source));
-        commandLine.setExecutionExceptionHandler(new ExecutionErrors());
-        commandLine.setExecutionStrategy(new CheckedExecution(source));
-        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-        commandLine.setUsageHelpAutoWidth(true);
-        prepare(commandLine.getCommandSpec());
-        return commandLine;
-    }
-
-    private static void prepare(final CommandSpec spec) {
-        if (!(spec.userObject() instanceof CommandLine.HelpCommand)) {
-            spec.mixinStandardHelpOptions(true);
-        }
-        spec.usageMessage().showDefaultValues(true).sortOptions(false).abbreviateSynopsis(true);
-        spec.subcommands().values().forEach(command -> prepare(command.getCommandSpec()));
+        return CommandLines.root(new ExchangeCommand(), source);
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class Serving {
     }
 
     /** Starts to compare this process's heap with the capacity that the given nodes report. */
-    HeapCheck checkHeap(final HeapModel model, final List<MemberEndpoints> members) {
+    public HeapCheck checkHeap(final HeapModel model, final List<MemberEndpoints> members) {
         return HeapCheck.start(heap, model, members);
     }
 

@@ -41,7 +41,7 @@ public final class ProcessNames {
     private ProcessNames() {}
 
     /** Returns the names in display order, excluding additional instances. */
-    static List<String> all() {
+    public static List<String> all() {
         final List<String> names = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
             names.add("node-" + i);

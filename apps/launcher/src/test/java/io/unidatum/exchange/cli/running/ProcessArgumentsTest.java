@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,7 +30,7 @@ class ProcessArgumentsTest {
 
     private String errorOf(final String... arguments) {
         final StringWriter err = new StringWriter();
-        final int exitCode = CommandLines.of(Map.of("DATA_DIR", folder.toString()), arguments)
+        final int exitCode = OperatorCommandLine.of(Map.of("DATA_DIR", folder.toString()), arguments)
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
         assertThat(exitCode).isEqualTo(1);

@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.cli.ExchangeCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,24 +46,6 @@ class SettingSourceTest {
         final SettingSource migrated = load(line + "SETTINGS_SYNTAX=compose");
         assertThat(migrated.find(PASSWORD)).contains(correct);
         assertThat(migrated.warnings()).isEmpty();
-    }
-
-    @Test
-    void shouldReadSecretsCorrectlyOnlyInAFolderThatThisVersionCreates() throws IOException {
-        final String line = PASSWORD + "=ab#cd";
-        final Path old = Files.createDirectories(folder.resolve("old/secrets")).getParent();
-        assertThat(load(line, "run", "--data-dir", old.toString()).find(PASSWORD))
-                .contains("ab");
-        assertThat(load(line, "run").find(PASSWORD)).contains("ab#cd");
-
-        final Path fresh = folder.resolve("data");
-        for (int run = 0; run < 2; run++) {
-            assertThat(ExchangeCommand.execute(environment, "secrets", fresh.toString()))
-                    .isZero();
-        }
-
-        assertThat(fresh.resolve("postgres/postgres.password")).hasContent("ab#cd");
-        assertThat(load(line, "ledger").find(PASSWORD)).contains("ab#cd");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
@@ -306,7 +306,7 @@ class AdminCommandTest {
         environment.put("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString());
         environment.put("DATA_DIR", folder.toString());
         environment.put("API_MASTER_SECRET", "of this test's API keys");
-        final CommandLine commandLine = CommandLines.of(environment, arguments);
+        final CommandLine commandLine = OperatorCommandLine.of(environment, arguments);
         final StringWriter out = new StringWriter();
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(out, true));

@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.CommandLines;
 import io.unidatum.exchange.cli.memory.HeapModels;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -94,7 +94,7 @@ class CapacityActionTest {
     private String exchange(final int expectedExitCode, final String command) {
         final String[] arguments = command.split(" ");
         final StringWriter out = new StringWriter();
-        final CommandLine commandLine = CommandLines.of(environment, arguments)
+        final CommandLine commandLine = OperatorCommandLine.of(environment, arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true));
         assertThat(commandLine.execute(arguments)).as(out.toString()).isEqualTo(expectedExitCode);

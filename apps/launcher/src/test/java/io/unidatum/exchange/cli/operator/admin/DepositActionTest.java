@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
@@ -82,7 +82,7 @@ class DepositActionTest {
                 "postgres");
         final String[] arguments = {"admin", "deposit", Long.toString(ACCOUNT), "USD", "5", "--id", id};
         final StringWriter out = new StringWriter();
-        CommandLines.of(environment, arguments)
+        OperatorCommandLine.of(environment, arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments);

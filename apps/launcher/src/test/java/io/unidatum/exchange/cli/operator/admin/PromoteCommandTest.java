@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.operator.admin;
 import static io.unidatum.exchange.node.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.ExchangeCommand;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -260,7 +260,7 @@ class PromoteCommandTest {
                 new ArrayList<>(List.of("promote", "--log-level=warn", "--gateway-key", GATEWAY_KEY));
         words.addAll(List.of(options));
         final StringWriter printed = new StringWriter();
-        final int exit = ExchangeCommand.commandLine(SettingSource.load(sites.settings()))
+        final int exit = OperatorCommandLine.of(SettingSource.load(sites.settings()), "promote")
                 .setOut(new PrintWriter(printed))
                 .setErr(new PrintWriter(printed))
                 .execute(words.toArray(String[]::new));

@@ -4,7 +4,7 @@ import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
 import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.node.ExchangeTestCluster;
 import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.node.TestSession;
@@ -74,7 +74,7 @@ class StateHashCommandTest {
                 "CLUSTER_BASE_PORT", Integer.toString(cluster.members().get(0).firstPort()),
                 "OPERATOR_KEY_FILE", folder.resolve("operator.key").toString(),
                 "DATA_DIR", folder.toString());
-        final CommandLine commandLine = CommandLines.of(environment, "admin", "state-hash");
+        final CommandLine commandLine = OperatorCommandLine.of(environment, "admin", "state-hash");
         final StringWriter out = new StringWriter();
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(out, true));

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.ExchangeCommand;
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.ledger.GeneratedLedger;
 import io.unidatum.exchange.ledger.TestPostgres;
@@ -64,7 +64,7 @@ class HistoryCommandTest {
         final String[] arguments =
                 Stream.concat(Stream.of("history"), Stream.of(action)).toArray(String[]::new);
         final StringWriter output = new StringWriter();
-        final int actual = ExchangeCommand.commandLineFor(arguments, SettingSource.load(settings))
+        final int actual = OperatorCommandLine.of(SettingSource.load(settings), "history")
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(arguments);

@@ -1,0 +1,48 @@
+package io.unidatum.exchange.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.cli.settings.SettingSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that {@code exchange secrets} and the commands that run after it agree on the syntax of the settings. */
+class NewDeploymentTest {
+    private static final String PASSWORD = "POSTGRES_PASSWORD";
+
+    private final Map<String, String> environment = new HashMap<>();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldReadSecretsCorrectlyOnlyInAFolderThatThisVersionCreates() throws IOException {
+        final String line = PASSWORD + "=ab#cd";
+        final Path old = Files.createDirectories(folder.resolve("old/secrets")).getParent();
+        assertThat(load(line, "run", "--data-dir", old.toString()).find(PASSWORD))
+                .contains("ab");
+        assertThat(load(line, "run").find(PASSWORD)).contains("ab#cd");
+
+        final Path fresh = folder.resolve("data");
+        for (int run = 0; run < 2; run++) {
+            assertThat(ExchangeCommand.execute(environment, "secrets", fresh.toString()))
+                    .isZero();
+        }
+
+        assertThat(fresh.resolve("postgres/postgres.password")).hasContent("ab#cd");
+        assertThat(load(line, "ledger").find(PASSWORD)).contains("ab#cd");
+    }
+
+    private SettingSource load(final String text, final String... args) throws IOException {
+        environment.put(
+                "EXCHANGE_ENV_FILE",
+                Files.writeString(folder.resolve("settings"), text).toString());
+        environment.put("DATA_DIR", folder.resolve("data").toString());
+        return SettingSource.load(environment, args);
+    }
+}

@@ -1,0 +1,45 @@
+package io.unidatum.exchange.cli.operator;
+
+import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.operator.admin.AdminCommand;
+import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
+import io.unidatum.exchange.cli.operator.history.HistoryCommand;
+import io.unidatum.exchange.cli.operator.journal.JournalCommand;
+import io.unidatum.exchange.cli.running.HealthCommand;
+import io.unidatum.exchange.cli.running.LogsCommand;
+import io.unidatum.exchange.cli.running.StatusCommand;
+import io.unidatum.exchange.cli.settings.SettingSource;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Stands in for the launcher's {@code exchange} command, with the same defaults, checks and error messages. */
+@Command(name = "exchange")
+public final class OperatorCommandLine {
+    private static final List<Class<?>> COMMANDS = List.of(
+            AdminCommand.class,
+            HealthCommand.class,
+            HistoryCommand.class,
+            JournalCommand.class,
+            LogsCommand.class,
+            PromoteCommand.class,
+            StatusCommand.class);
+
+    private OperatorCommandLine() {}
+
+    /** Builds only the command that the arguments name, which is quicker than building all of them. */
+    public static CommandLine of(final Map<String, String> environment, final String... arguments) {
+        return of(SettingSource.load(environment, arguments), arguments[0]);
+    }
+
+    /** Builds the command of the given name. */
+    public static CommandLine of(final SettingSource source, final String name) {
+        final Class<?> command = COMMANDS.stream()
+                .filter(each -> each.getAnnotation(Command.class).name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("add the command '" + name + "' to COMMANDS"));
+        return CommandLines.configured(
+                CommandLines.root(new OperatorCommandLine(), source).addSubcommand(command), source);
+    }
+}
