@@ -177,7 +177,6 @@ public final class EdgeGateway implements AutoCloseable {
                 history,
                 new Markets(hub, this::onMarketLoop),
                 trading.entry(),
-                trading.orders(),
                 trading.commands(),
                 trading.rateLimit());
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
@@ -201,7 +200,8 @@ public final class EdgeGateway implements AutoCloseable {
         rest = api.open(
                 trading,
                 views.readModel(),
-                api.endpoints(core, ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
+                api.endpoints(
+                        core, trading.orders(), ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
                 load,
                 tracing,
                 webSocket);
@@ -270,6 +270,7 @@ public final class EdgeGateway implements AutoCloseable {
         webSocket = new WebSocketVerticle(
                 ctx.http(ctx.webSocketPort),
                 core,
+                trading.orders(),
                 new Subscriptions(
                         core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection),
                 channels);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.webhook.Deliveries;
 import io.unidatum.exchange.gateway.core.webhook.WebhookDatabase;
@@ -77,12 +78,14 @@ final class RestApi {
     /** Assembles the REST endpoints, with a second API mounted alongside them. */
     Endpoints endpoints(
             final Core core,
+            final OrderService orders,
             final LedgerClient ledger,
             final KnownNetworks networks,
             final ApiKeyDirectory keys,
             final MountedApi other) {
         return new Endpoints(
                 core,
+                orders,
                 ledger,
                 networks,
                 new WithdrawalGuard(accounts),

@@ -9,7 +9,6 @@ import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import java.time.Duration;
@@ -27,7 +26,6 @@ public record Core(
         LedgerHistory ledger,
         Markets markets,
         OrderEntry entry,
-        OrderService orders,
         AccountCommands commands,
         OrderRateLimit rateLimit) {
     /** Queries an account; see {@link AccountFacts#query}. */

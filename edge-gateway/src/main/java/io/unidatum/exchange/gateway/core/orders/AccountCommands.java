@@ -1,10 +1,13 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.QuoteSummary;
@@ -136,9 +139,16 @@ public final class AccountCommands {
                 : send(Command.deadManTimer(header, timeoutNs));
     }
 
+    /** The outcome of setting a market-maker protection, with the terms that now apply. */
+    public record Protection(ObjectNode terms, Receipt receipt) {}
+
     /** Sets or disables market-maker protection in one instrument, and lifts any freeze. */
-    CompletableFuture<Receipt> protect(final CommandOrigin origin, final ProtectionView protection) {
-        return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm);
+    public CompletableFuture<Protection> protect(
+            final CommandOrigin origin, final Instrument instrument, final ObjectNode terms) {
+        final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, terms);
+        return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm)
+                .thenApply(receipt -> new Protection(
+                        AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs()), receipt));
     }
 
     /** Renames a sub-account, or creates one if the id is 0. The receipt has its id. */

@@ -55,7 +55,7 @@ public final class Admission {
      * @throws io.unidatum.exchange.gateway.api.ApiException 403 if the permission is missing, or 503 while this gateway
      *     catches up with the journal.
      */
-    void permit(final Caller caller, final Access access) {
+    public void permit(final Caller caller, final Access access) {
         access.require(caller);
         if ((access == Access.TRADE || access == Access.WITHDRAW) && caller.isSigned() && !keys.isComplete()) {
             throw ApiError.unavailable(

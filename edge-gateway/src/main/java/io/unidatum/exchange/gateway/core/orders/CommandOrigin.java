@@ -42,7 +42,8 @@ public record CommandOrigin(
                 : new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, own);
     }
 
-    CommandOrigin replayOnly() {
+    /** Returns a copy that can fetch the outcome of an earlier attempt, but cannot take effect itself. */
+    public CommandOrigin replayOnly() {
         return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession, turn);
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Parses the take-profit and stop-loss exits attached to an order. Stateless. */
-final class ExitParser {
+public final class ExitParser {
     private static final String TAKE_PROFIT = "take_profit";
     private static final String STOP_LOSS = "stop_loss";
 
@@ -25,7 +25,7 @@ final class ExitParser {
     }
 
     /** Returns the zero, one or two exits of an entry that was parsed from the same JSON object. */
-    static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry) {
+    public static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry) {
         if (!hasExits(order)) {
             return List.of();
         }

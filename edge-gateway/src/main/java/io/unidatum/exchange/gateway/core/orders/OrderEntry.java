@@ -165,7 +165,7 @@ public final class OrderEntry {
     }
 
     /** Places a plain OCO pair, which gets no list id, and returns the limit order and the stop order. */
-    CompletableFuture<List<PlacedOrder>> placePair(final CommandOrigin origin, final OrderListRequest pair) {
+    public CompletableFuture<List<PlacedOrder>> placePair(final CommandOrigin origin, final OrderListRequest pair) {
         return submitPair(origin, pair).thenCompose(sent -> sent.orders().get());
     }
 

@@ -2,13 +2,11 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
-import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
@@ -188,13 +186,11 @@ public final class OrderService {
         admission.permit(origin.caller(), Access.TRADE);
         BodyFields.PROTECTION.rejectUnknown(json);
         final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
-        final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, json);
-        return commands.protect(origin, protection)
-                .thenApply(receipt -> new Response(
+        return commands.protect(origin, instrument, json)
+                .thenApply(protection -> new Response(
                         200,
-                        AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs())
-                                .put("sequence", receipt.sequence()),
-                        receipt.replayed()));
+                        protection.terms().put("sequence", protection.receipt().sequence()),
+                        protection.receipt().replayed()));
     }
 
     /**

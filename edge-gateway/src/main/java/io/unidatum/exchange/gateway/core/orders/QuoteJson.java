@@ -27,7 +27,9 @@ public final class QuoteJson {
         return json.put("sequence", sequence);
     }
 
-    static ObjectNode response(final long account, final QuoteRequest quote, final AccountCommands.Quotes quotes) {
+    /** Renders the outcome of a mass quote. */
+    public static ObjectNode response(
+            final long account, final QuoteRequest quote, final AccountCommands.Quotes quotes) {
         final ObjectNode json = of(
                 account, quote.instrument(), quotes.orders(), quotes.receipt().sequence());
         if (!quotes.complete()) {

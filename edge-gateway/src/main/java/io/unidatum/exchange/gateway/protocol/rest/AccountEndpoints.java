@@ -11,13 +11,14 @@ import io.unidatum.exchange.gateway.core.account.FeeFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** REST endpoints for an account's balances, positions, fees and limits. Thread safe. */
-record AccountEndpoints(Core core) {
+record AccountEndpoints(Core core, OrderService orders) {
 
     CompletableFuture<Reply> balance(final ApiRequest request) {
         return query(
@@ -95,8 +96,7 @@ record AccountEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> protect(final ApiRequest request) {
-        return core.orders()
-                .protect(request.origin(Access.TRADE), request.json())
+        return orders.protect(request.origin(Access.TRADE), request.json())
                 .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
     }
 

@@ -4,6 +4,7 @@ import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.people.WithdrawalGuard;
@@ -23,6 +24,7 @@ public final class Endpoints {
     /** Builds the routes. {@code mounted} is an additional API on the same port, or null. */
     public Endpoints(
             final Core core,
+            final OrderService orders,
             final LedgerClient ledger,
             final KnownNetworks networks,
             final WithdrawalGuard withdrawals,
@@ -32,17 +34,17 @@ public final class Endpoints {
         this.mounted = mounted;
         this.firms = new FirmEndpoints(core);
         // Routes are tried in this order.
-        addOrders(new OrderEndpoints(core));
+        addOrders(new OrderEndpoints(core, orders));
         get("/health", health::health);
         get("/api/v1/time", TimeEndpoint::time);
         get("/api/v1/ping", TimeEndpoint::ping);
-        final RiskEndpoints risk = new RiskEndpoints(core);
+        final RiskEndpoints risk = new RiskEndpoints(core, orders);
         final HistoryEndpoints history = new HistoryEndpoints(core);
         final FundEndpoints funds = new FundEndpoints(core, ledger, networks, withdrawals);
         get("/api/v1/candles", history::candles, "symbol", "interval", "from", "to", "limit");
 
         addQuotes(risk);
-        addAccount(new AccountEndpoints(core), risk, history);
+        addAccount(new AccountEndpoints(core, orders), risk, history);
         addFiles(new CsvEndpoints(core, networks));
         addFunds(funds);
         addFirms();

@@ -16,26 +16,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** REST endpoints for placing, amending, cancelling and querying orders. Thread safe. */
-record OrderEndpoints(Core core) {
+record OrderEndpoints(Core core, OrderService orders) {
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 500;
 
     CompletableFuture<Reply> place(final ApiRequest request) {
-        return reply(core.orders().placeUnparsed(request.origin(Access.TRADE), request::json));
+        return reply(orders.placeUnparsed(request.origin(Access.TRADE), request::json));
     }
 
     CompletableFuture<Reply> test(final ApiRequest request) {
-        return core.orders()
-                .test(Access.TRADE.require(request.caller()), request.json())
+        return orders.test(Access.TRADE.require(request.caller()), request.json())
                 .thenApply(Reply::ok);
     }
 
     CompletableFuture<Reply> placeOco(final ApiRequest request) {
-        return reply(core.orders().placeOco(request.origin(Access.TRADE), request.json()));
+        return reply(orders.placeOco(request.origin(Access.TRADE), request.json()));
     }
 
     CompletableFuture<Reply> batch(final ApiRequest request) {
-        return reply(core.orders().batch(request.origin(Access.CANCEL), request.json()));
+        return reply(orders.batch(request.origin(Access.CANCEL), request.json()));
     }
 
     CompletableFuture<Reply> cancel(final ApiRequest request) {
@@ -43,7 +42,7 @@ record OrderEndpoints(Core core) {
     }
 
     private CompletableFuture<Reply> cancel(final ApiRequest request, final OrderRef target) {
-        return reply(core.orders().cancel(request.origin(Access.CANCEL), target, request.query("symbol")));
+        return reply(orders.cancel(request.origin(Access.CANCEL), target, request.query("symbol")));
     }
 
     /** Cancels the order named in the query, or all orders that match its filters. */
@@ -74,7 +73,7 @@ record OrderEndpoints(Core core) {
                     "name the orders: /api/v1/orders/{id}, ?order_id=, ?client_order_id=, ?symbol= and/or "
                             + "?side=, or ?all=true");
         }
-        return reply(core.orders().cancelMany(request.origin(Access.CANCEL), symbol, side, request.flag("firm")));
+        return reply(orders.cancelMany(request.origin(Access.CANCEL), symbol, side, request.flag("firm")));
     }
 
     CompletableFuture<Reply> amend(final ApiRequest request) {
@@ -90,7 +89,7 @@ record OrderEndpoints(Core core) {
     }
 
     private CompletableFuture<Reply> amend(final ApiRequest request, final OrderRef target) {
-        return reply(core.orders().amend(request.origin(Access.TRADE), target, request.json()));
+        return reply(orders.amend(request.origin(Access.TRADE), target, request.json()));
     }
 
     private static CompletableFuture<Reply> reply(final CompletableFuture<OrderService.Response> response) {

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.AccountRequests;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
@@ -21,7 +22,7 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import java.util.concurrent.CompletableFuture;
 
 /** REST endpoints for limits, mass quotes, the dead-man timer and the kill switch. Thread safe. */
-record RiskEndpoints(Core core) {
+record RiskEndpoints(Core core, OrderService orders) {
     private static final long NS_PER_MS = 1_000_000;
 
     /** Returns the order rate limits and their remaining capacity at this gateway. */
@@ -77,8 +78,7 @@ record RiskEndpoints(Core core) {
     }
 
     private CompletableFuture<Reply> quote(final CommandOrigin origin, final QuoteRequest quote) {
-        return core.orders()
-                .quote(origin, quote)
+        return orders.quote(origin, quote)
                 .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
     }
 

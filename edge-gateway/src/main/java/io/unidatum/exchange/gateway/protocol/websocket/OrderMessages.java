@@ -79,8 +79,8 @@ final class OrderMessages {
         }
     }
 
-    OrderMessages(final Core core) {
-        this.orders = core.orders();
+    OrderMessages(final Core core, final OrderService orders) {
+        this.orders = orders;
         this.authenticator = core.authenticator();
         this.patience = core.readWait();
     }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.market.Channel;
+import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
@@ -71,6 +72,7 @@ public final class WebSocketVerticle extends VerticleBase {
     public WebSocketVerticle(
             final HttpSettings settings,
             final Core core,
+            final OrderService orders,
             final Subscriptions subscriptions,
             final ClientChannels channels) {
         this.channels = channels;
@@ -79,7 +81,7 @@ public final class WebSocketVerticle extends VerticleBase {
         this.limits = settings.limits();
         this.core = core;
         this.subscriptions = subscriptions;
-        this.orders = new OrderMessages(core);
+        this.orders = new OrderMessages(core, orders);
     }
 
     /** Mounts an additional protocol under its own paths. */

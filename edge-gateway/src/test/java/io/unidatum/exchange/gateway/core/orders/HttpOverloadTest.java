@@ -181,12 +181,12 @@ class HttpOverloadTest {
         final Admission ofRouter =
                 new Admission(keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
         final OrderService orders = new OrderService(null, ofRouter, null, null, null);
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, orders, null, rateLimit);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);
         return new RestVerticle(
                 new HttpSettings(HOST, 0, new GatewayLimits(), List.of(), TlsFiles.NONE, "test", false),
                 new Authenticator(new KeyCheck(secrets, keys, () -> 1), new TestAccounts(true, ACCOUNT, 1), () -> 1),
-                new Endpoints(core, null, null, null, health, WebhookEndpoints.OFF, null),
+                new Endpoints(core, orders, null, null, null, health, WebhookEndpoints.OFF, null),
                 rateLimit,
                 load,
                 new RequestMetrics(metrics),
