@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
-import io.unidatum.exchange.cli.process.Serving;
 import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DeskSettings;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;

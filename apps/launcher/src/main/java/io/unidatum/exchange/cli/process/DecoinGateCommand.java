@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.process;
 
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;

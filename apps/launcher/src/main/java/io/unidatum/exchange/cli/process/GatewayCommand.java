@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.process;
 
-import io.unidatum.exchange.cli.base.Version;
 import io.unidatum.exchange.cli.memory.CapacityProfile;
 import io.unidatum.exchange.cli.memory.HeapModels;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;

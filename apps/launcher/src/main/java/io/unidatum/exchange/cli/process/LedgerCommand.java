@@ -4,6 +4,7 @@ import io.unidatum.exchange.audit.proof.Proofs;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.cli.memory.HeapModel;
 import io.unidatum.exchange.cli.memory.HeapModels;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ArchiveSettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.process;
 
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.runtime.Daemons;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;

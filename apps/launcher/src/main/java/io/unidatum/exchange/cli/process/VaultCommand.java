@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.FirstSiteSettings;

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.cli.operator;
 
-import io.unidatum.exchange.cli.CommandLines;
+import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
 import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
-import io.unidatum.exchange.cli.running.HealthCommand;
-import io.unidatum.exchange.cli.running.LogsCommand;
-import io.unidatum.exchange.cli.running.StatusCommand;
+import io.unidatum.exchange.cli.operator.status.HealthCommand;
+import io.unidatum.exchange.cli.operator.status.LogsCommand;
+import io.unidatum.exchange.cli.operator.status.StatusCommand;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.devnet;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworkSettings;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
-import io.unidatum.exchange.cli.process.Serving;
+import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;

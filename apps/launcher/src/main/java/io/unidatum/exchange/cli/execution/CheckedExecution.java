@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli;
+package io.unidatum.exchange.cli.execution;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.settings.ProcessCommand;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

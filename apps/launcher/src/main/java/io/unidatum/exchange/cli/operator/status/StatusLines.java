@@ -1,5 +1,6 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
+import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.node.standby.StandbyHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthSummary;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.base;
+package io.unidatum.exchange.cli.process;
 
 import picocli.CommandLine.IVersionProvider;
 

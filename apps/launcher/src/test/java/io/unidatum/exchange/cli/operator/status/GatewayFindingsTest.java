@@ -1,9 +1,10 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.unidatum.exchange.cli.running.Health;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,7 +1,9 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;

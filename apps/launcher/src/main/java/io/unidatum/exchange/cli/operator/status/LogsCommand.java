@@ -1,6 +1,7 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

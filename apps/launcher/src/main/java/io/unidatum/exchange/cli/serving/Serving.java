@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.process;
+package io.unidatum.exchange.cli.serving;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;

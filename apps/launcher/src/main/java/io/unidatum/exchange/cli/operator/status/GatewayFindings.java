@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.runtime.health.HealthStatus;

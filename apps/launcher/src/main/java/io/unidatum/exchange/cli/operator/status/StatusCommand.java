@@ -1,6 +1,11 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.accounts.AccountsContext;
+import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.running.PidFile;
+import io.unidatum.exchange.cli.running.ProcessIdentity;
+import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli;
+package io.unidatum.exchange.cli.execution;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.lang.reflect.Constructor;
