@@ -14,9 +14,9 @@ import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.orders.RiskReserve;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
 /**

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.orders.OrderService;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.people.WithdrawalGuard;

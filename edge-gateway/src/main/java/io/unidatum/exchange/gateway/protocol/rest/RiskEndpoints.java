@@ -12,13 +12,13 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.AccountRequests;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.orders.OrderService;
 import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import java.util.concurrent.CompletableFuture;
 
 /** REST endpoints for limits, mass quotes, the dead-man timer and the kill switch. Thread safe. */

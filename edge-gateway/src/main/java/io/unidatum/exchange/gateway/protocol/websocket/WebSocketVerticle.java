@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.market.Channel;
-import io.unidatum.exchange.gateway.core.orders.OrderService;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.rest.Endpoints;
 import io.unidatum.exchange.gateway.protocol.rest.HealthEndpoint;
 import io.unidatum.exchange.gateway.protocol.rest.RequestMetrics;
