@@ -1,0 +1,5 @@
+/**
+ * The JSON order requests that REST and WebSocket share, and their responses with HTTP statuses. Start with
+ * {@link io.unidatum.exchange.gateway.protocol.json.OrderService}.
+ */
+package io.unidatum.exchange.gateway.protocol.json;
