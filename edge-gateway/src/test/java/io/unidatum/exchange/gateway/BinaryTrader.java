@@ -34,13 +34,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A binary test client that records the events it receives. */
-final class BinaryTrader implements BinaryEventListener, AutoCloseable {
-    static final long ONE = 100_000_000L;
+public final class BinaryTrader implements BinaryEventListener, AutoCloseable {
+    public static final long ONE = 100_000_000L;
 
-    final List<String> heard = new CopyOnWriteArrayList<>();
+    public final List<String> heard = new CopyOnWriteArrayList<>();
 
-    volatile String lastRejectText;
-    volatile LogoutReason lastLogout;
+    public volatile String lastRejectText;
+    public volatile LogoutReason lastLogout;
 
     private final BinaryClient client;
 
@@ -53,7 +53,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
      * @param failure null if there is an outcome.
      * @param code the reject code, if the gateway rejected the command.
      */
-    record Result(
+    public record Result(
             long account,
             RejectReason reason,
             OrderStatus status,
@@ -63,30 +63,30 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
             BinaryFailure failure,
             RejectCode code) {}
 
-    BinaryTrader(final BinaryClientContext ctx, final Integer... ports) {
+    public BinaryTrader(final BinaryClientContext ctx, final Integer... ports) {
         client = BinaryClient.launch(ctx.eventListener(this)
                 .gateways(Arrays.stream(ports)
                         .map(port -> new GatewayAddress("localhost", port))
                         .toList()));
     }
 
-    BinaryTrader loggedOn() throws InterruptedException {
+    public BinaryTrader loggedOn() throws InterruptedException {
         if (!client.awaitLoggedOn(30, TimeUnit.SECONDS)) {
             throw new AssertionError("not logged on: " + client.status().problem());
         }
         return this;
     }
 
-    BinaryClient client() {
+    public BinaryClient client() {
         return client;
     }
 
     /** Encodes a limit order for one unit of instrument 2, with a false account and actor. */
-    static UnsafeBuffer order(final Side side, final long price, final String clientOrderId) {
+    public static UnsafeBuffer order(final Side side, final long price, final String clientOrderId) {
         return order(2, side, price, clientOrderId);
     }
 
-    static UnsafeBuffer order(final int instrumentId, final Side side, final long price, final String clientOrderId) {
+    public static UnsafeBuffer order(final int instrumentId, final Side side, final long price, final String clientOrderId) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final NewOrderEncoder order = new NewOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         stamp(order.header());
@@ -108,7 +108,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         return new UnsafeBuffer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + order.encodedLength());
     }
 
-    static UnsafeBuffer cancel(final long orderId) {
+    public static UnsafeBuffer cancel(final long orderId) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final CancelOrderEncoder cancel =
                 new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -117,7 +117,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         return new UnsafeBuffer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + cancel.encodedLength());
     }
 
-    static void stamp(final CommandHeaderEncoder header) {
+    public static void stamp(final CommandHeaderEncoder header) {
         header.requestIdHigh(ThreadLocalRandom.current().nextLong())
                 .requestIdLow(ThreadLocalRandom.current().nextLong())
                 .account(1012)
@@ -126,7 +126,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
                 .validUntil(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(20));
     }
 
-    CompletableFuture<Result> submit(final UnsafeBuffer command) {
+    public CompletableFuture<Result> submit(final UnsafeBuffer command) {
         final Future outcome = new Future();
         if (!client.submit(command, 0, command.capacity(), TimeUnit.SECONDS.toNanos(24), outcome)) {
             throw new AssertionError("not taken");
@@ -134,7 +134,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         return outcome.future;
     }
 
-    List<CompletableFuture<Result>> submitBatch(final UnsafeBuffer... commands) {
+    public List<CompletableFuture<Result>> submitBatch(final UnsafeBuffer... commands) {
         final Future[] outcomes = new Future[commands.length];
         final UnsafeBuffer all = new UnsafeBuffer(new byte[commands.length * 256]);
         int length = 0;
@@ -149,7 +149,7 @@ final class BinaryTrader implements BinaryEventListener, AutoCloseable {
         return Arrays.stream(outcomes).map(outcome -> outcome.future).toList();
     }
 
-    Result call(final UnsafeBuffer command) {
+    public Result call(final UnsafeBuffer command) {
         return submit(command).join();
     }
 

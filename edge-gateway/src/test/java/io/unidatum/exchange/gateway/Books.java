@@ -14,7 +14,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * A PostgreSQL database and the real ledger adapter that writes to it. Tests can stop and restart the adapter. Not
  * thread safe.
  */
-final class Books implements AutoCloseable {
+public final class Books implements AutoCloseable {
 
     private static final Duration READ_WAIT = Duration.ofSeconds(10);
     private static final int TAKE_OVER_MS = 200;
@@ -25,12 +25,12 @@ final class Books implements AutoCloseable {
     private final String servers;
     private LedgerAdapter ledger;
 
-    Books(final Exchange exchange) {
+    public Books(final Exchange exchange) {
         this(exchange, TestPostgres.shared(), "127.0.0.1");
     }
 
     /** Creates the database on the given primary. {@code servers} is the ledger's POSTGRES_HOST. */
-    Books(final Exchange exchange, final TestPostgres postgres, final String servers) {
+    public Books(final Exchange exchange, final TestPostgres postgres, final String servers) {
         this.postgres = postgres;
         this.servers = servers;
         this.database = postgres.createLastingDatabase();
@@ -38,13 +38,13 @@ final class Books implements AutoCloseable {
         startLedger();
     }
 
-    static DataSource dataSource(final String url) {
+    public static DataSource dataSource(final String url) {
         final PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url);
         return source;
     }
 
-    void startLedger() {
+    public void startLedger() {
         final LedgerContext ctx = new LedgerContext();
         ctx.members = exchange.cluster().members();
         ctx.statusPort = 0;
@@ -56,32 +56,32 @@ final class Books implements AutoCloseable {
         ledger = LedgerAdapter.launch(ctx);
     }
 
-    String postgresUrl() {
+    public String postgresUrl() {
         return postgres.url(database);
     }
 
     /** Configures a gateway to use this database. */
-    void configure(final GatewayContext ctx) {
+    public void configure(final GatewayContext ctx) {
         ctx.neighbours.postgresUrl = postgresUrl();
         ctx.neighbours.postgresUser = TestPostgres.USER;
         ctx.limits.readWait = READ_WAIT;
     }
 
-    int statusPort() {
+    public int statusPort() {
         return ledger.statusPort();
     }
 
-    void stopLedger() {
+    public void stopLedger() {
         ledger.close();
         ledger = null;
     }
 
-    void awaitWritten(final long sequence) {
+    public void awaitWritten(final long sequence) {
         await().until(() -> ledger.committedSequence() >= sequence);
     }
 
     /** Starts a gateway with the given timeout for reading old orders, without waiting for it to catch up. */
-    EdgeGateway startGateway(final Duration readWait) {
+    public EdgeGateway startGateway(final Duration readWait) {
         return exchange.startGateway(ctx -> {
             configure(ctx);
 
@@ -90,12 +90,12 @@ final class Books implements AutoCloseable {
     }
 
     /** Starts a gateway with a generous timeout for reading old orders, and waits until it is ready. */
-    EdgeGateway gateway() {
+    public EdgeGateway gateway() {
         return gateway(READ_WAIT);
     }
 
     /** Starts a gateway and waits until it is ready. */
-    EdgeGateway gateway(final Duration readWait) {
+    public EdgeGateway gateway(final Duration readWait) {
         final EdgeGateway gateway = startGateway(readWait);
         new RestClient(gateway.restPort()).awaitReady();
         return gateway;

@@ -34,9 +34,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * every running gateway has seen the change. Most tests use a {@link Sandbox} instead; only those that break a server
  * or change exchange-wide state launch an exchange of their own. Not thread safe.
  */
-final class Exchange implements AutoCloseable {
-    static final byte[] MASTER_SECRET = "a master secret for tests only".getBytes(StandardCharsets.US_ASCII);
-    static final int ACCOUNTS = 13;
+public final class Exchange implements AutoCloseable {
+    public static final byte[] MASTER_SECRET = "a master secret for tests only".getBytes(StandardCharsets.US_ASCII);
+    public static final int ACCOUNTS = 13;
 
     private static final int NO_REDIS = 0;
 
@@ -55,7 +55,7 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Returns the exchange shared by all tests in this JVM that inject no faults. */
-    static synchronized Exchange shared() {
+    public static synchronized Exchange shared() {
         if (shared == null) {
             shared = launch(1);
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
@@ -64,28 +64,28 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Launches an exchange without Redis. */
-    static Exchange launch(final int members) {
+    public static Exchange launch(final int members) {
         return launch(members, NO_REDIS);
     }
 
-    static Exchange launch(final int members, final int redisPort) {
+    public static Exchange launch(final int members, final int redisPort) {
         return new Exchange(ExchangeTestCluster.launch(members), redisPort);
     }
 
     /** Launches one node that flushes its log. It still accepts sessions while its disk is stalled. */
-    static Exchange launchDurable() {
+    public static Exchange launchDurable() {
         return new Exchange(ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1), NO_REDIS);
     }
 
-    ExchangeTestCluster cluster() {
+    public ExchangeTestCluster cluster() {
         return cluster;
     }
 
-    MarketDataPublisher publisher() {
+    public MarketDataPublisher publisher() {
         return publisher;
     }
 
-    void startPublisher(final int redisPort) {
+    public void startPublisher(final int redisPort) {
         try {
             final MarketDataContext context = new MarketDataContext();
             context.members = cluster.members();
@@ -101,23 +101,23 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Returns the endpoints of the market data feed. */
-    List<String> feeds() {
+    public List<String> feeds() {
         return List.of("127.0.0.1:" + feedPort);
     }
 
-    void stopPublisher() {
+    public void stopPublisher() {
         publisher.close();
     }
 
     /** Starts a gateway and waits until it takes orders and knows all order books. */
-    EdgeGateway gateway(final Consumer<GatewayContext> settings) {
+    public EdgeGateway gateway(final Consumer<GatewayContext> settings) {
         final EdgeGateway gateway = startGateway(settings);
         new RestClient(gateway.restPort()).awaitReady();
         return gateway;
     }
 
     /** Starts a gateway, in development mode by default, without waiting for it. It is closed with the exchange. */
-    EdgeGateway startGateway(final Consumer<GatewayContext> settings) {
+    public EdgeGateway startGateway(final Consumer<GatewayContext> settings) {
         final GatewayContext ctx = new GatewayContext();
         ctx.restPort = 0;
         ctx.webSocketPort = 0;
@@ -137,20 +137,20 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Creates an API key with read permission and, optionally, trade permission. */
-    long createApiKey(final long account, final boolean mayTrade, final boolean enabled) {
+    public long createApiKey(final long account, final boolean mayTrade, final boolean enabled) {
         final long apiKeyId = new Random().nextLong(1, Long.MAX_VALUE);
         setApiKey(account, apiKeyId, 1, mayTrade, enabled);
         return apiKeyId;
     }
 
     /** Creates an API key that is restricted to the given IP networks. */
-    long createApiKey(final long account, final String networks) {
+    public long createApiKey(final long account, final String networks) {
         final long apiKeyId = new Random().nextLong(1, Long.MAX_VALUE);
         setApiKey(account, apiKeyId, 1, true, true, networks);
         return apiKeyId;
     }
 
-    void setApiKey(
+    public void setApiKey(
             final long account,
             final long apiKeyId,
             final int generation,
@@ -183,7 +183,7 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Sets an account's limits in an instrument; 0 means no limit. */
-    void setAccountLimits(
+    public void setAccountLimits(
             final long account,
             final long instrumentId,
             final long maxOrderQuantity,
@@ -207,15 +207,15 @@ final class Exchange implements AutoCloseable {
         operate(new TestCommands.Command(new UnsafeBuffer(buffer, 0, length), high, low));
     }
 
-    void limitSpending(final long account, final long apiKeyId, final SpendingLimit limit) {
+    public void limitSpending(final long account, final long apiKeyId, final SpendingLimit limit) {
         operate(account, command -> limit.encode(command, apiKeyId));
     }
 
-    void operate(final long account, final Consumer<CommandEncoder> encoding) {
+    public void operate(final long account, final Consumer<CommandEncoder> encoding) {
         operate(command(account, encoding));
     }
 
-    static TestCommands.Command command(final long account, final Consumer<CommandEncoder> encoding) {
+    public static TestCommands.Command command(final long account, final Consumer<CommandEncoder> encoding) {
         final long id = new Random().nextLong();
         final CommandEncoder command = new CommandEncoder()
                 .requestId(id, id)
@@ -225,12 +225,12 @@ final class Exchange implements AutoCloseable {
         return new TestCommands.Command(new UnsafeBuffer(command.buffer(), 0, command.length()), id, id);
     }
 
-    void operate(final TestCommands.Command... commands) {
+    public void operate(final TestCommands.Command... commands) {
         awaitSeen(commit(commands));
     }
 
     /** Sends operator commands without waiting for any gateway, and returns the sequence of their last event. */
-    long commit(final TestCommands.Command... commands) {
+    public long commit(final TestCommands.Command... commands) {
         long sequence = 0;
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             for (final TestCommands.Command command : commands) {
@@ -242,7 +242,7 @@ final class Exchange implements AutoCloseable {
     }
 
     /** Waits until every running gateway has seen an event, such as that of an order placed at another gateway. */
-    void awaitSeen(final long sequence) {
+    public void awaitSeen(final long sequence) {
         for (final EdgeGateway gateway : gateways) {
             await("a gateway to see event " + sequence).until(() -> {
                 final ReadModelStatus view = gateway.readModel().status();

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 
 /** Starts gateways with plaintext FIX ports. */
-final class FixGateways {
+public final class FixGateways {
     private FixGateways() {}
 
-    static EdgeGateway start(final Sandbox sandbox) {
+    public static EdgeGateway start(final Sandbox sandbox) {
         final EdgeGateway gateway = sandbox.gateway(ctx -> {
             sandbox.books().configure(ctx);
             ctx.fix.port = 0;
@@ -19,7 +19,7 @@ final class FixGateways {
     }
 
     /** Waits until a port accepts log-ons. A gateway reports ready before it has created its session tables. */
-    static void awaitLogons(final int port, final long testAccount) {
+    public static void awaitLogons(final int port, final long testAccount) {
         await().untilAsserted(() -> {
             try (RawFixClient client = new RawFixClient(port, "PROBE")) {
                 assertThat(client.logOn(testAccount)).contains("|35=A|");

@@ -37,14 +37,14 @@ import quickfix.field.Username;
  * An order entry client that uses unmodified QuickFIX/J with the exchange's dictionary. It fails over between gateways
  * automatically.
  */
-final class FixTrader extends ApplicationAdapter implements AutoCloseable {
+public final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     private static final long MAX_TEST_ACCOUNT = 1_000_000;
 
     /** The application messages received. */
-    final List<Message> received = new CopyOnWriteArrayList<>();
+    public final List<Message> received = new CopyOnWriteArrayList<>();
 
     /** The Logout messages received from the exchange. */
-    final List<Message> farewells = new CopyOnWriteArrayList<>();
+    public final List<Message> farewells = new CopyOnWriteArrayList<>();
 
     private final long apiKeyId;
     private final SessionID id;
@@ -58,12 +58,12 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
      * @param trustStore holds the gateway's certificate; null for plaintext.
      * @param ports the gateways' ports.
      */
-    FixTrader(final String name, final long apiKeyId, final Path trustStore, final int... ports) {
+    public FixTrader(final String name, final long apiKeyId, final Path trustStore, final int... ports) {
         this(name, apiKeyId, trustStore, List.of(), ports);
     }
 
     /** Creates a client with extra Logon fields, such as {@code 25101=Y}. */
-    FixTrader(
+    public FixTrader(
             final String name,
             final long apiKeyId,
             final Path trustStore,
@@ -73,7 +73,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     }
 
     /** Creates a client with a custom dictionary. */
-    FixTrader(
+    public FixTrader(
             final String name,
             final long apiKeyId,
             final Path trustStore,
@@ -112,15 +112,15 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
         }
     }
 
-    void awaitLogon() {
+    public void awaitLogon() {
         Awaitility.await().until(this::isLoggedOn);
     }
 
-    boolean isLoggedOn() {
+    public boolean isLoggedOn() {
         return Session.lookupSession(id).isLoggedOn();
     }
 
-    Session session() {
+    public Session session() {
         return Session.lookupSession(id);
     }
 
@@ -130,7 +130,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
      * @param fields the body, such as {@code 11=a|55=DECUSD}.
      * @param orders the orders of a list, in the same format.
      */
-    void send(final String type, final String fields, final String... orders) {
+    public void send(final String type, final String fields, final String... orders) {
         final Message message = new Message();
         message.getHeader().setString(MsgType.FIELD, type);
         fill(message, fields);
@@ -149,23 +149,23 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
         }
     }
 
-    Message report(final String name, final char execType) {
+    public Message report(final String name, final char execType) {
         return await(message -> text(message, ClOrdID.FIELD).equals(name)
                 && text(message, ExecType.FIELD).equals(String.valueOf(execType)));
     }
 
-    Message await(final Predicate<Message> condition) {
+    public Message await(final Predicate<Message> condition) {
         Awaitility.await().untilAsserted(() -> assertThat(received)
                 .as("rejected so far: %s; received", farewells)
                 .anyMatch(condition));
         return received.stream().filter(condition).findFirst().orElseThrow();
     }
 
-    static String type(final Message message) {
+    public static String type(final Message message) {
         return message.getHeader().getOptionalString(MsgType.FIELD).orElse("");
     }
 
-    static String text(final Message message, final int field) {
+    public static String text(final Message message, final int field) {
         return message.getOptionalString(field).orElse("");
     }
 

@@ -20,7 +20,7 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Runs a gateway in a separate process, which can be killed, suspended, and restarted on the same ports. */
-final class GatewayProcess implements AutoCloseable {
+public final class GatewayProcess implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(60);
 
     private final List<String> command;
@@ -37,7 +37,7 @@ final class GatewayProcess implements AutoCloseable {
      * @param readWait the timeout for reading old orders.
      * @param folder holds all of the gateway's files, because a killed process does not clean up.
      */
-    GatewayProcess(final Exchange exchange, final String postgresUrl, final Duration readWait, final Path folder) {
+    public GatewayProcess(final Exchange exchange, final String postgresUrl, final Duration readWait, final Path folder) {
         final Path key = folder.resolve("gateway.key");
         try {
             exchange.cluster().gatewayKey().save(key);
@@ -91,21 +91,21 @@ final class GatewayProcess implements AutoCloseable {
         }
     }
 
-    int restPort() {
+    public int restPort() {
         return firstPort;
     }
 
-    int webSocketPort() {
+    public int webSocketPort() {
         return firstPort + 1;
     }
 
     /** Returns the FIX order entry port. The next two ports serve market data and drop copies. */
-    int fixPort() {
+    public int fixPort() {
         return firstPort + 2;
     }
 
     /** Starts the process and waits for an HTTP response of any status. */
-    void start() throws IOException {
+    public void start() throws IOException {
         final List<String> own = new ArrayList<>(command);
         own.add(folder.resolve("aeron-" + starts++).toString());
         process = new ProcessBuilder(own)
@@ -123,17 +123,17 @@ final class GatewayProcess implements AutoCloseable {
         }
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return process != null && process.isAlive();
     }
 
     /** Kills the process with SIGKILL. */
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
     /** Suspends the process, as the migration of a virtual machine would. */
-    void suspend(final Duration pause) throws IOException, InterruptedException {
+    public void suspend(final Duration pause) throws IOException, InterruptedException {
         signal("STOP");
         TimeUnit.MILLISECONDS.sleep(pause.toMillis());
         signal("CONT");

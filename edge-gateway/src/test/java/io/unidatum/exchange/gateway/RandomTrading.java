@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Random;
 
 /** Places, amends and cancels random orders for a few accounts on a background thread. */
-final class RandomTrading implements AutoCloseable {
-    static final long FIRST_ACCOUNT = 1001;
-    static final int ACCOUNTS = 3;
+public final class RandomTrading implements AutoCloseable {
+    public static final long FIRST_ACCOUNT = 1001;
+    public static final int ACCOUNTS = 3;
 
     private final List<Placed> orders = new ArrayList<>();
     private final RestClient rest;
@@ -22,7 +22,7 @@ final class RandomTrading implements AutoCloseable {
     private long acknowledged;
 
     /** An acknowledged order. {@code isClosed} is its state at the time of the acknowledgement. */
-    record Placed(long account, long orderId, String clientOrderId, boolean isClosed) {}
+    public record Placed(long account, long orderId, String clientOrderId, boolean isClosed) {}
 
     private RandomTrading(final RestClient rest, final long firstAccount, final long seed) {
         this.firstAccount = firstAccount;
@@ -30,19 +30,19 @@ final class RandomTrading implements AutoCloseable {
         this.random = new Random(seed);
     }
 
-    static RandomTrading begin(final RestClient rest, final long seed) {
+    public static RandomTrading begin(final RestClient rest, final long seed) {
         return begin(rest, FIRST_ACCOUNT, seed);
     }
 
     /** Trades in the client's market, for three consecutive accounts. */
-    static RandomTrading begin(final RestClient rest, final long firstAccount, final long seed) {
+    public static RandomTrading begin(final RestClient rest, final long firstAccount, final long seed) {
         final RandomTrading trading = new RandomTrading(rest, firstAccount, seed);
         trading.thread.start();
         return trading;
     }
 
     /** Waits until {@code count} more orders have been placed. Times out only if progress stops. */
-    void awaitOrders(final int count) {
+    public void awaitOrders(final int count) {
         final int wanted = size() + count;
         for (int placed = size(); placed < wanted && failure == null; placed = size()) {
             final int before = placed;
@@ -54,17 +54,17 @@ final class RandomTrading implements AutoCloseable {
     }
 
     /** Returns a random acknowledged order. */
-    synchronized Placed any(final Random chooser) {
+    public synchronized Placed any(final Random chooser) {
         return orders.get(chooser.nextInt(orders.size()));
     }
 
     /** Returns the last acknowledged sequence, which later queries may rely on. */
-    synchronized long acknowledged() {
+    public synchronized long acknowledged() {
         return acknowledged;
     }
 
     /** Stops trading and waits for the last response. */
-    void end() {
+    public void end() {
         closed = true;
         try {
             thread.join();

@@ -23,7 +23,7 @@ import java.net.SocketException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A low-level client of the binary protocol that can also send invalid frames. */
-final class RawBinaryClient implements Closeable {
+public final class RawBinaryClient implements Closeable {
     private static final int HEADERS = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final Socket socket;
@@ -31,9 +31,9 @@ final class RawBinaryClient implements Closeable {
     private final byte[] nonce = new byte[SessionSignature.LENGTH];
 
     /** A received message, which starts at offset 0 of the buffer. */
-    record Message(int templateId, UnsafeBuffer buffer) {}
+    public record Message(int templateId, UnsafeBuffer buffer) {}
 
-    RawBinaryClient(final int port) throws IOException {
+    public RawBinaryClient(final int port) throws IOException {
         socket = new Socket("127.0.0.1", port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(30_000);
@@ -48,7 +48,7 @@ final class RawBinaryClient implements Closeable {
      * Encodes a Logon for this connection, signed with the secret. If the secret is null, the Logon is for a test
      * account.
      */
-    byte[] logon(final long apiKeyId, final byte[] secret, final long account) {
+    public byte[] logon(final long apiKeyId, final byte[] secret, final long account) {
         final byte[] frame = new byte[HEADERS + LogonEncoder.BLOCK_LENGTH];
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
         SimpleOpenFraming.put(buffer, 0, frame.length);
@@ -69,7 +69,7 @@ final class RawBinaryClient implements Closeable {
         return frame;
     }
 
-    RawBinaryClient write(final byte[] bytes) {
+    public RawBinaryClient write(final byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
             return this;
@@ -79,7 +79,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Wraps a message in a frame. */
-    static byte[] framed(final UnsafeBuffer message, final int length) {
+    public static byte[] framed(final UnsafeBuffer message, final int length) {
         final byte[] frame = new byte[SimpleOpenFraming.HEADER_LENGTH + length];
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
         SimpleOpenFraming.put(buffer, 0, frame.length);
@@ -88,7 +88,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Wraps a message in a Numbered message and a frame. */
-    static byte[] numbered(final long epoch, final long number, final UnsafeBuffer message) {
+    public static byte[] numbered(final long epoch, final long number, final UnsafeBuffer message) {
         final int inner = MessageHeaderEncoder.ENCODED_LENGTH + NumberedEncoder.BLOCK_LENGTH;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[inner + message.capacity()]);
         new NumberedEncoder()
@@ -100,7 +100,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Expects a CommandOutcome. */
-    CommandOutcomeDecoder outcome() {
+    public CommandOutcomeDecoder outcome() {
         final Message message = next();
         if (message == null || message.templateId() != CommandOutcomeDecoder.TEMPLATE_ID) {
             throw new AssertionError("no CommandOutcome but " + code(message));
@@ -109,7 +109,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Returns the next message other than a heartbeat, or null if the connection was closed. */
-    Message next() {
+    public Message next() {
         Message message;
         do {
             message = nextOrHeartbeat();
@@ -118,7 +118,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Returns the next message, or null if the connection was closed. */
-    Message nextOrHeartbeat() {
+    public Message nextOrHeartbeat() {
         try {
             final int length = in.readInt() - SimpleOpenFraming.HEADER_LENGTH;
             final int type = in.readUnsignedShort();
@@ -137,12 +137,12 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Expects a Reject, and returns its code. */
-    RejectCode reject() {
+    public RejectCode reject() {
         return code(next());
     }
 
     /** Returns the code of a Reject, and fails for any other message. */
-    static RejectCode code(final Message message) {
+    public static RejectCode code(final Message message) {
         if (message == null || message.templateId() != RejectDecoder.TEMPLATE_ID) {
             throw new AssertionError("no Reject but " + message);
         }
@@ -152,7 +152,7 @@ final class RawBinaryClient implements Closeable {
     }
 
     /** Expects a Reject, then a Logout, then the end of the connection; returns the code of the Reject. */
-    RejectCode fatalReject() {
+    public RejectCode fatalReject() {
         final RejectCode code = reject();
         final Message logout = next();
         if (logout == null || logout.templateId() != LogoutDecoder.TEMPLATE_ID || next() != null) {

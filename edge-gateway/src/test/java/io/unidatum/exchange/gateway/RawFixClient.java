@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * A low-level FIX client that can also send invalid messages. Messages are strings with {@code |} as the field
  * separator. Not thread safe.
  */
-final class RawFixClient implements AutoCloseable {
+public final class RawFixClient implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS", Locale.ROOT);
     private static final int TIMEOUT_MS = 60_000;
 
@@ -29,7 +29,7 @@ final class RawFixClient implements AutoCloseable {
     private final String name;
     private int next = 1;
 
-    RawFixClient(final int port, final String name) {
+    public RawFixClient(final int port, final String name) {
         this.name = name;
         try {
             socket = new Socket("127.0.0.1", port);
@@ -42,53 +42,53 @@ final class RawFixClient implements AutoCloseable {
     }
 
     /** Logs on to a test account with a sequence reset, and returns the response. */
-    String logOn(final long account) {
+    public String logOn(final long account) {
         return logOn(account, "141=Y|");
     }
 
     /** Logs on with extra fields, and returns the response. */
-    String logOn(final long account, final String fields) {
+    public String logOn(final long account, final String fields) {
         send("35=A|", "98=0|108=30|553=" + account + "|" + fields);
         return read();
     }
 
     /** Returns the next outgoing MsgSeqNum. */
-    int next() {
+    public int next() {
         return next;
     }
 
-    void next(final int number) {
+    public void next(final int number) {
         next = number;
     }
 
     /** Sends a message with a valid header. */
-    void send(final String type, final String body) {
+    public void send(final String type, final String body) {
         sendText(frame(type, body));
     }
 
     /** Returns the text of the next message, so that several can be sent in one write. */
-    String frame(final String type, final String body) {
+    public String frame(final String type, final String body) {
         return framed("FIX.4.4", type + header(next++) + body);
     }
 
-    String header(final int number) {
+    public String header(final int number) {
         return "34=" + number + "|49=" + name + "|52=" + now() + "|56=SPOT|";
     }
 
-    static String now() {
+    public static String now() {
         return time(0);
     }
 
-    static String time(final long secondsFromNow) {
+    public static String time(final long secondsFromNow) {
         return TIME.format(LocalDateTime.now(ZoneOffset.UTC).plusSeconds(secondsFromNow));
     }
 
     /** Sends the fields with a correct BodyLength and CheckSum. */
-    void send(final String fields) {
+    public void send(final String fields) {
         sendText(framed("FIX.4.4", fields));
     }
 
-    static String framed(final String version, final String fields) {
+    public static String framed(final String version, final String fields) {
         final String text = "8=" + version + "|9=" + fields.length() + "|" + fields;
         return text + String.format(Locale.ROOT, "10=%03d|", sum(text));
     }
@@ -98,7 +98,7 @@ final class RawFixClient implements AutoCloseable {
     }
 
     /** Sends the text without any framing. */
-    void sendText(final String text) {
+    public void sendText(final String text) {
         try {
             socket.getOutputStream().write(text.replace('|', '\u0001').getBytes(StandardCharsets.ISO_8859_1));
         } catch (final IOException ex) {
@@ -107,7 +107,7 @@ final class RawFixClient implements AutoCloseable {
     }
 
     /** Waits for the next message; null if the connection was closed. */
-    String read() {
+    public String read() {
         final StringBuilder text = new StringBuilder();
         try {
             while (!isWhole(text)) {
@@ -136,7 +136,7 @@ final class RawFixClient implements AutoCloseable {
     }
 
     /** Waits for a message of the given type, discarding all others. */
-    String read(final String type) {
+    public String read(final String type) {
         String message = read();
         while (message != null && !field(message, 35).equals(type)) {
             message = read();
@@ -145,7 +145,7 @@ final class RawFixClient implements AutoCloseable {
     }
 
     /** Sends a TestRequest, and returns everything received before its Heartbeat. */
-    String echo() {
+    public String echo() {
         final String id = "echo" + next;
         send("35=1|", "112=" + id + "|");
         final StringBuilder before = new StringBuilder();
@@ -157,7 +157,7 @@ final class RawFixClient implements AutoCloseable {
         return message == null ? before + "closed" : before.toString();
     }
 
-    static String field(final String message, final int tag) {
+    public static String field(final String message, final int tag) {
         final Matcher matcher = Pattern.compile("\\|" + tag + "=([^|]*)\\|").matcher(message);
         return matcher.find() ? matcher.group(1) : "";
     }

@@ -20,8 +20,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A REST client whose JSON handling and signing are independent of the gateway's code. */
-final class RestClient {
-    static final ObjectMapper JSON = new ObjectMapper();
+public final class RestClient {
+    public static final ObjectMapper JSON = new ObjectMapper();
 
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -34,33 +34,33 @@ final class RestClient {
     private final String symbol;
     private final List<String> headers = new ArrayList<>();
 
-    RestClient(final int port) {
+    public RestClient(final int port) {
         this(port, "DEC/USD");
     }
 
     /** Constructs a client whose {@link #order} trades in the given market. */
-    RestClient(final int port, final String symbol) {
+    public RestClient(final int port, final String symbol) {
         this.port = port;
         this.symbol = symbol;
     }
 
     /** A response with its parsed body. */
-    record Response(int status, JsonNode json, HttpResponse<String> http) {
-        String code() {
+    public record Response(int status, JsonNode json, HttpResponse<String> http) {
+        public String code() {
             return json.path("error").path("code").asText();
         }
 
-        String text(final String field) {
+        public String text(final String field) {
             return json.path(field).asText();
         }
 
-        String header(final String name) {
+        public String header(final String name) {
             return http.headers().firstValue(name).orElse(null);
         }
     }
 
     /** Returns a copy that adds a header to each request. */
-    RestClient with(final String name, final String value) {
+    public RestClient with(final String name, final String value) {
         final RestClient client = new RestClient(port, symbol);
         client.headers.addAll(headers);
         client.headers.add(name);
@@ -69,12 +69,12 @@ final class RestClient {
     }
 
     /** Returns a copy that acts for the given test account. */
-    RestClient as(final long account) {
+    public RestClient as(final long account) {
         return anonymous().with(TEST_ACCOUNT, Long.toString(account));
     }
 
     /** Returns a copy without a test account. */
-    RestClient anonymous() {
+    public RestClient anonymous() {
         final RestClient client = new RestClient(port, symbol);
         for (int i = 0; i < headers.size(); i += 2) {
             if (!headers.get(i).equals(TEST_ACCOUNT)) {
@@ -84,12 +84,12 @@ final class RestClient {
         return client;
     }
 
-    String symbol() {
+    public String symbol() {
         return symbol;
     }
 
     /** Waits until the gateway takes orders and knows the order book of every market. */
-    void awaitReady() {
+    public void awaitReady() {
         await("a ready gateway").untilAsserted(() -> {
             final Response health = get("/health");
             assertThat(health.status()).as("%s", health.json()).isEqualTo(200);
@@ -98,30 +98,30 @@ final class RestClient {
         });
     }
 
-    Response get(final String path) {
+    public Response get(final String path) {
         return send("GET", path, null);
     }
 
-    Response post(final String path, final String body) {
+    public Response post(final String path, final String body) {
         return send("POST", path, body);
     }
 
-    Response put(final String path, final String body) {
+    public Response put(final String path, final String body) {
         return send("PUT", path, body);
     }
 
-    Response delete(final String path) {
+    public Response delete(final String path) {
         return send("DELETE", path, null);
     }
 
-    Response order(final String side, final String quantity, final String price) {
+    public Response order(final String side, final String quantity, final String price) {
         return post(
                 "/api/v1/orders",
                 "{\"symbol\":\"" + symbol + "\",\"side\":\"" + side + "\",\"type\":\"limit\",\"quantity\":" + quantity
                         + ",\"price\":" + price + "}");
     }
 
-    Response signed(
+    public Response signed(
             final long apiKeyId,
             final String method,
             final String path,
@@ -131,7 +131,7 @@ final class RestClient {
         return signed(apiKeyId, timestamp, method, path, body, idempotencyKey);
     }
 
-    Response signed(
+    public Response signed(
             final long apiKeyId,
             final String timestamp,
             final String method,
@@ -149,7 +149,7 @@ final class RestClient {
         return client.send(method, path, body);
     }
 
-    static String signature(
+    public static String signature(
             final long apiKeyId,
             final int generation,
             final String timestamp,
@@ -163,11 +163,11 @@ final class RestClient {
         return HexFormat.of().formatHex(Hmac.of(secret, text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static byte[] secretOf(final long apiKeyId, final int generation) {
+    public static byte[] secretOf(final long apiKeyId, final int generation) {
         return new ApiSecrets(Exchange.MASTER_SECRET).secretOf(apiKeyId, generation);
     }
 
-    Response send(final String method, final String path, final String body) {
+    public Response send(final String method, final String path, final String body) {
         final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(Duration.ofSeconds(30))
                 .method(
@@ -187,7 +187,7 @@ final class RestClient {
     }
 
     /** A JSON object, from fields that are written with single quotes. */
-    static String object(final String fields) {
+    public static String object(final String fields) {
         return "{" + fields.replace('\'', '"') + "}";
     }
 

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>Whatever a class starts through its sandbox is closed when the class ends. Not thread safe.
  */
-final class Sandbox implements BeforeAllCallback, AfterAllCallback {
+public final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     /** The number of the sandbox whose accounts start at 1001 and whose markets have plain names, such as DEC/USD. */
-    static final int STANDARD = 1;
+    public static final int STANDARD = 1;
 
     private static final long ONE = 100_000_000L;
     private static final long CENT = ONE / 100;
@@ -45,12 +45,12 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     private Class<?> owner;
     private Books books;
 
-    Sandbox(final int number) {
+    public Sandbox(final int number) {
         this.number = number;
     }
 
     /** The symbols of all markets that the shared exchange has by now, in order of instrument id. */
-    static List<String> allSymbols() {
+    public static List<String> allSymbols() {
         return Stream.concat(Stream.of(STANDARD), OWNERS.keySet().stream())
                 .distinct()
                 .flatMap(each -> symbolsOf(each).stream())
@@ -88,16 +88,16 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** The shared exchange, for operator commands that concern this sandbox's accounts and markets. */
-    Exchange exchange() {
+    public Exchange exchange() {
         return Exchange.shared();
     }
 
-    long firstAccount() {
+    public long firstAccount() {
         return number * 1_000L + 1;
     }
 
     /** The shared gateway: in development mode, with the binary port and without PostgreSQL. Never close it. */
-    EdgeGateway sharedGateway() {
+    public EdgeGateway sharedGateway() {
         if (sharedGateway == null) {
             sharedGateway = exchange().gateway(ctx -> {
                 ctx.binary.port = 0;
@@ -113,7 +113,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** Starts a gateway with other settings and waits until it is ready. Its test accounts are this sandbox's. */
-    EdgeGateway gateway(final Consumer<GatewayContext> settings) {
+    public EdgeGateway gateway(final Consumer<GatewayContext> settings) {
         final EdgeGateway gateway = exchange().gateway(ctx -> {
             ctx.firstTestAccount = firstAccount();
             settings.accept(ctx);
@@ -123,17 +123,17 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** A client of the shared gateway, for the first account and the first market. */
-    RestClient rest() {
+    public RestClient rest() {
         return rest(sharedGateway()).as(firstAccount());
     }
 
     /** A client of a gateway that this sandbox has started, for the first market. */
-    RestClient rest(final EdgeGateway gateway) {
+    public RestClient rest(final EdgeGateway gateway) {
         return new RestClient(gateway.restPort(), symbolsOf(number).get(0));
     }
 
     /** This class's database and ledger. The first call starts them and waits until they have caught up. */
-    Books books() {
+    public Books books() {
         if (books == null) {
             books = new Books(exchange());
             started.push(books);
@@ -143,7 +143,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** Waits until every gateway has seen all that the cluster has done so far. */
-    void awaitSeen() {
+    public void awaitSeen() {
         exchange().awaitSeen(journalEnd());
     }
 

@@ -9,36 +9,36 @@ import java.util.HexFormat;
 /**
  * A spot API client. Like real clients, it sends parameters in the query and uses the secret's text as the HMAC key.
  */
-final class SpotApiClient {
+public final class SpotApiClient {
     private final RestClient rest;
     private final long apiKeyId;
 
-    SpotApiClient(final int port, final long apiKeyId) {
+    public SpotApiClient(final int port, final long apiKeyId) {
         this.rest = new RestClient(port).with("X-MBX-APIKEY", Long.toString(apiKeyId));
         this.apiKeyId = apiKeyId;
     }
 
     /** An order's parameters as most clients send them. */
-    static String limit(final String side, final String quantity, final String price, final String more) {
+    public static String limit(final String side, final String quantity, final String price, final String more) {
         return limit("DECUSD", side, quantity, price, more);
     }
 
-    static String limit(
+    public static String limit(
             final String symbol, final String side, final String quantity, final String price, final String more) {
         return "symbol=" + symbol + "&side=" + side + "&type=LIMIT&timeInForce=GTC&quantity=" + quantity + "&price="
                 + price + more;
     }
 
     /** Sends a signed request with all parameters in the query. */
-    Response send(final String method, final String path, final String parameters) {
+    public Response send(final String method, final String path, final String parameters) {
         return sendAt(System.currentTimeMillis(), method, path, parameters);
     }
 
-    Response sendAt(final long timeMs, final String method, final String path, final String parameters) {
+    public Response sendAt(final long timeMs, final String method, final String path, final String parameters) {
         return signed(timeMs, method, "/api/v3/" + path, parameters);
     }
 
-    Response signed(final String method, final String path, final String parameters) {
+    public Response signed(final String method, final String path, final String parameters) {
         return signed(System.currentTimeMillis(), method, path, parameters);
     }
 
@@ -48,7 +48,7 @@ final class SpotApiClient {
     }
 
     /** Sends a signed request with parameters in both the query and the body. The signature can follow either. */
-    Response post(final String path, final String query, final String body, final boolean isSignedInBody) {
+    public Response post(final String path, final String query, final String body, final boolean isSignedInBody) {
         final String form = body + "&timestamp=" + System.currentTimeMillis();
         final String signature = "signature=" + sign(query + form);
         return isSignedInBody
@@ -56,21 +56,21 @@ final class SpotApiClient {
                 : rest.post("/api/v3/" + path + "?" + (query.isEmpty() ? "" : query + "&") + signature, form);
     }
 
-    String sign(final String text) {
+    public String sign(final String text) {
         return signature(apiKeyId, text);
     }
 
-    static String secret(final long apiKeyId) {
+    public static String secret(final long apiKeyId) {
         return HexFormat.of().formatHex(new ApiSecrets(Exchange.MASTER_SECRET).secretOf(apiKeyId, 1));
     }
 
-    static String signature(final long apiKeyId, final String text) {
+    public static String signature(final long apiKeyId, final String text) {
         return HexFormat.of()
                 .formatHex(Hmac.of(
                         secret(apiKeyId).getBytes(StandardCharsets.US_ASCII), text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static int code(final Response response) {
+    public static int code(final Response response) {
         return response.json().path("code").asInt();
     }
 }

@@ -6,20 +6,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 
 /** A gateway's clock that is either frozen or advances on every read. Thread safe. */
-final class SteppingClock implements NanoClock {
+public final class SteppingClock implements NanoClock {
     private final AtomicLong nowNs = new AtomicLong();
     private volatile long stepNs;
 
     /** From now on, no commit counts as recent, and every timeout expires after a few checks. */
-    void race() {
+    public void race() {
         stepNs = TimeUnit.SECONDS.toNanos(3);
     }
 
-    void advance(final Duration time) {
+    public void advance(final Duration time) {
         nowNs.addAndGet(time.toNanos());
     }
 
-    void stop() {
+    public void stop() {
         stepNs = 0;
     }
 

@@ -19,51 +19,52 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntUnaryOperator;
 
 /** A customer's server on 127.0.0.1. */
-final class WebhookReceiver implements AutoCloseable {
+public final class WebhookReceiver implements AutoCloseable {
     /** A pseudo status that delays the response until {@link #answerHeld} is called. */
-    static final int HOLD = 0;
+    public static final int HOLD = 0;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    final List<Message> messages = new CopyOnWriteArrayList<>();
+    public final List<Message> messages = new CopyOnWriteArrayList<>();
 
     /** Maps a request's number, starting at 1, to the HTTP status of its response. */
-    volatile IntUnaryOperator status = nth -> 204;
+    public volatile IntUnaryOperator status = nth -> 204;
 
-    volatile Map<String, List<String>> responseHeaders = Map.of();
+    public volatile Map<String, List<String>> responseHeaders = Map.of();
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private volatile HttpExchange held;
 
-    record Message(Map<String, List<String>> headers, String body, JsonNode json) {
-        String id() {
+    /** A delivery as the server received it. */
+    public record Message(Map<String, List<String>> headers, String body, JsonNode json) {
+        public String id() {
             return headers.get("webhook-id").get(0);
         }
 
         /** Verifies the signature with the official Standard Webhooks library. */
-        void verify(final String secret) throws Exception {
+        public void verify(final String secret) throws Exception {
             new Webhook(secret).verify(body, headers);
         }
     }
 
-    WebhookReceiver() throws IOException {
+    public WebhookReceiver() throws IOException {
         server.createContext("/", this::receive);
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/in";
     }
 
     /** Waits for at least {@code count} messages, and returns a field from each message received. */
-    List<String> awaitFields(final int count, final String pointer) {
+    public List<String> awaitFields(final int count, final String pointer) {
         await().until(() -> messages.size() >= count);
         final List<String> fields = new ArrayList<>();
         messages.forEach(message -> fields.add(message.json.at(pointer).asText()));
         return fields;
     }
 
-    void answerHeld() throws IOException {
+    public void answerHeld() throws IOException {
         held.sendResponseHeaders(204, -1);
         held.close();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** A WebSocket client that queues incoming messages for the test to read. */
-final class WsClient implements AutoCloseable, WebSocket.Listener {
+public final class WsClient implements AutoCloseable, WebSocket.Listener {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final LinkedBlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
@@ -27,15 +27,15 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
     private volatile boolean gone;
     private WebSocket socket;
 
-    static WsClient connect(final int port) {
+    public static WsClient connect(final int port) {
         return connect(port, "/");
     }
 
-    static WsClient connect(final int port, final String path) {
+    public static WsClient connect(final int port, final String path) {
         return connect(port, path, Map.of());
     }
 
-    static WsClient connect(final int port, final String path, final Map<String, String> headers) {
+    public static WsClient connect(final int port, final String path, final Map<String, String> headers) {
         final WsClient client = new WsClient();
         final WebSocket.Builder builder = HTTP.newWebSocketBuilder();
         headers.forEach(builder::header);
@@ -44,22 +44,22 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
         return client;
     }
 
-    WsClient send(final String text) {
+    public WsClient send(final String text) {
         socket.sendText(text, true).join();
         return this;
     }
 
     /** Returns the next message, skipping heartbeats and symbol lists. */
-    JsonNode next() {
+    public JsonNode next() {
         return next(message -> !message.path("type").asText().matches("heartbeat|symbols"));
     }
 
     /** The next message of a type; others before it are dropped. */
-    JsonNode next(final String type) {
+    public JsonNode next(final String type) {
         return next(message -> type.equals(message.path("type").asText()));
     }
 
-    JsonNode next(final Predicate<JsonNode> wanted) {
+    public JsonNode next(final Predicate<JsonNode> wanted) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (true) {
             try {
@@ -78,12 +78,12 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Returns the next message of each of two kinds, in the order of the arguments, whichever arrives first. */
-    List<JsonNode> nextInAnyOrder(final Predicate<JsonNode> one, final Predicate<JsonNode> other) {
+    public List<JsonNode> nextInAnyOrder(final Predicate<JsonNode> one, final Predicate<JsonNode> other) {
         final JsonNode earlier = next(one.or(other));
         return one.test(earlier) ? List.of(earlier, next(other)) : List.of(next(one), earlier);
     }
 
-    byte[] nextBinary() {
+    public byte[] nextBinary() {
         try {
             return Objects.requireNonNull(binaries.poll(30, TimeUnit.SECONDS), "no binary message came");
         } catch (final InterruptedException ex) {
@@ -92,11 +92,11 @@ final class WsClient implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Simulates a power failure: the client stops reading and responding, but its socket stays open. */
-    void vanish() {
+    public void vanish() {
         gone = true;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 
