@@ -124,26 +124,27 @@ public final class EdgeGateway implements AutoCloseable {
         parts.close();
     }
 
-    long clusterSessionId() {
+    /** Exposed for tests that wait for a new session with the cluster. */
+    public long clusterSessionId() {
         return clusterSessionId.getAsLong();
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return parts.isClosed();
     }
 
     /** Exposed for tests that wait for the read model or stall it. */
-    ReadModel readModel() {
+    public ReadModel readModel() {
         return views.readModel();
     }
 
     /** Exposed for tests that stall the REST port's event loop. */
-    Context restLoop() {
+    public Context restLoop() {
         return rest.loop();
     }
 
     /** Exposed for tests that make the view skip events. */
-    AccountFeed feed() {
+    public AccountFeed feed() {
         return views.feed();
     }
 
