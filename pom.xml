@@ -34,6 +34,7 @@
     <module>tests/networks</module>
     <module>apps/vault</module>
     <module>ledger-adapter</module>
+    <module>tests/api</module>
     <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
