@@ -1,0 +1,130 @@
+package io.unidatum.exchange.apitests.users;
+
+import static io.unidatum.exchange.node.ExchangeTestCluster.DEC;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Tool;
+import java.time.Instant;
+import org.apache.commons.codec.binary.Base32;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** The header, log-in, second factor and withdrawals on the trading page, also when responses are lost. */
+@Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+abstract class PeopleSecurityPageCases extends PeopleBrowserCases {
+    /** The exchange executes these requests, but the page gets no response, and its clock moves on by 11 s. */
+    private static final String LOSE_RESPONSES = """
+        const [send, now] = [fetch, Date.now];
+        let lost = 0;
+        Date.now = () => now() + 11000 * lost;
+        window.fetch = async (path, request) => {
+          const response = await send(path, request);
+          if (`${request.method} ${path}` !== '%s') return response;
+          lost++;
+          throw new TypeError('Failed to fetch');
+        };
+        """;
+
+    @Test
+    void shouldOfferSignUpWithTheTermsInTheHeader() {
+        final Browser browser = visit("/", "en", null);
+        browser.awaitText(".state", "Live");
+        assertInSight("visitor", "#header-log-in, #header-sign-up");
+        assertThat(browser.text("footer a[href=status]")).isEqualTo("System status");
+
+        browser.click("#header-sign-up");
+        browser.type("#link-email", "undecided@example.com");
+        assertThat(browser.text("dialog .links")).isEqualTo("Terms");
+        assertThat(browser.run("return document.querySelector('dialog form').checkValidity()"))
+                .isEqualTo(false);
+        assertInSight("sign-up", "dialog .submit");
+        browser.press(Keys.ESCAPE);
+
+        browser.click("#header-log-in");
+        browser.click("#no-password");
+        browser.type("#link-email", "undecided@example.com" + Keys.ENTER);
+        browser.awaitText("dialog[open]", "Check your e-mail");
+        assertThat(browser.run("return document.querySelector('#message-link')"))
+                .as("a reset opens no account")
+                .isNull();
+    }
+
+    @Test
+    void shouldAskForTheCodeAsANormalStepAndTranslateErrors() {
+        final App app = signUp("deniz@example.com").enrol();
+        final Browser browser = visit("/", "tr", null);
+        browser.click("#header-log-in");
+        browser.type("#log-in-email", "deniz@example.com");
+        browser.type("#log-in-password", PASSWORD + Keys.ENTER);
+
+        browser.type("#log-in-code", "wrong");
+        assertThat(browser.text("#log-in .error")).isEmpty();
+        browser.press(Keys.ENTER);
+        browser.awaitText("#log-in .error", "Bu kod yanlış");
+        assertInSight("log-in", "#log-in .dialog > form .submit");
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.type("#log-in-code", app.nextCode() + Keys.ENTER);
+
+        browser.awaitText("#header-deposit", "Yatır");
+        assertInSight("customer", "#header-deposit");
+    }
+
+    @Test
+    void shouldWithdrawWithACodeAndFindTheWithdrawalWhenResponsesAreLost() {
+        final Person person = signUp("unanswered@example.com");
+        person.receive(DEC, 10 * UNIT);
+        final App app = person.enrol();
+        final Browser browser = visit("/", "en", person).size(390, 664);
+        browser.click("#views [data-view=funds]");
+        assertInSight("funds", "[aria-label=\"Withdraw DEC\"]");
+        browser.click("[aria-label='Withdraw DEC']");
+        browser.type("#withdraw-amount", "2");
+        browser.type("#withdraw-address", ADDRESS + Keys.ENTER);
+        browser.awaitText("dialog .error", "Enter the code");
+        assertInSight("withdraw", "#withdraw-code, dialog .submit");
+
+        browser.run(LOSE_RESPONSES.formatted("POST /api/v1/account/withdrawals"));
+        browser.type("#withdraw-code", app.recoveryCodes().get(0) + Keys.ENTER);
+        browser.click("dialog + dialog .submit");
+
+        browser.awaitText("#withdrawal-outcome", "2 DEC to " + ADDRESS + " was accepted as number");
+        assertThat(browser.run("return document.querySelector('dialog[open] .submit')"))
+                .isNull();
+        assertThat(person.here()
+                        .get("/api/v1/account/balance")
+                        .json()
+                        .at("/balances/0/held")
+                        .asDouble())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void shouldOfferNewRecoveryCodesWhenTheFirstOnesAreLost() {
+        final Browser browser = visit("/", "en", signUp("codeless@example.com"));
+        browser.awaitText("account-menu", "codeless@example.com");
+        browser.click("account-menu button");
+        browser.click("#profile");
+        browser.click("#second-factor");
+        final byte[] secret = new Base32().decode(browser.text("#totp-secret"));
+        browser.run(LOSE_RESPONSES.formatted("PUT /api/v1/people/second-factor"));
+        browser.type("#first-code", OneTimeCodes.codeAt(secret, Instant.now()) + Keys.ENTER);
+
+        browser.awaitText("dialog + dialog", "create new ones now");
+        browser.click("dialog + dialog .title button");
+        browser.click("#renew-codes summary");
+        browser.type("#renew-code", OneTimeCodes.codeAt(secret, Instant.now().plusSeconds(30)) + Keys.ENTER);
+        final String codes = browser.text("#recovery-codes");
+        assertThat(codes.lines()).hasSize(10);
+        browser.press(Keys.ESCAPE);
+
+        assertInSight("recovery-codes", "#recovery-codes, dialog [download], dialog + dialog .submit");
+        assertThat(browser.text("#recovery-codes")).isEqualTo(codes);
+        assertThat(browser.findings("dialog + dialog")).isEmpty();
+        browser.click("dialog + dialog .submit");
+        await().until(() -> browser.run("return document.querySelector('#recovery-codes')") == null);
+    }
+}
