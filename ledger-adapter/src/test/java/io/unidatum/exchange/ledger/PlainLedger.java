@@ -144,7 +144,7 @@ final class PlainLedger implements JournalHandler {
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 onWithdrawalEnded(sequence, new WithdrawalEndedDecoder().wrap(buffer, offset, blockLength, version));
             default -> {
-                // LedgerRowsTest covers administrative events.
+                // DoubleEntryRowsTest covers administrative events.
             }
         }
     }

@@ -17,7 +17,7 @@ record PayoutRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> jou
     /** Overridden because the networks' URLs can contain passwords. */
     @Override
     public String toString() {
-        return "WithdrawalRules";
+        return "PayoutRules";
     }
 
     boolean isOpen(final Payment.Withdrawal withdrawal) {

@@ -52,7 +52,7 @@ class DependencyTest {
             .or()
             .haveSimpleName("JournalMerge")
             .or()
-            .haveSimpleName("SnapshotReader")
+            .haveSimpleName("SnapshotDispatcher")
             .or()
             .haveSimpleName("TermSearch")
             .should()

@@ -1,6 +1,7 @@
 -- What the operators' page asks PostgreSQL. Each statement uses an index, and has a limit.
 -- Its heading has its name, and says whether it is personal (for support and treasury) and needs the schema people.
--- Lists of an account have the newest row first, and go on below :before. A paged one runs under PagePlans.
+-- Lists of an account have the newest row first, and go on below :before.
+-- A paged one runs under PagingPlannerSettings.
 -- "= ANY (ARRAY[:account])" with the account in ORDER BY keeps the planner from filtering the primary key instead.
 
 -- by-number

@@ -16,8 +16,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Reads an order's terms and state from a row of {@code orders}. The ledger adapter's class of the same name writes
- * them. JDBC reads NULL as 0, which means that a term is not set. Stateless.
+ * Reads an order's terms and state from a row of {@code orders}. The ledger adapter's {@code OrderColumnWriter}
+ * writes them. JDBC reads NULL as 0, which means that a term is not set. Stateless.
  */
 final class OrderColumns {
     /** The columns that a query must select. */

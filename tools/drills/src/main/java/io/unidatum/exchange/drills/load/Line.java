@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A connection to a gateway over one protocol. Thread safe. */
 interface Line extends AutoCloseable {
-    /** Sends a request. The future never fails; errors are reported as a {@link AttemptResult}. */
+    /** Sends a request. The future never fails; errors are reported as an {@link AttemptResult}. */
     CompletableFuture<AttemptResult> send(LoadCall call);
 
     /** Returns whether this line supports the given kind of request. */
