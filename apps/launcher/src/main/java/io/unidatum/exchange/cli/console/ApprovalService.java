@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.admin.Movement;
 import java.text.Normalizer;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ final class ApprovalService {
      */
     record AvailableAction(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
 
-    List<AvailableAction> offered(final Person person) {
+    List<AvailableAction> offered(final ConsoleUser person) {
         return actions.forms().stream()
                 .filter(form -> person.may(Role.of(form.name())))
                 .map(form -> new AvailableAction(
@@ -60,15 +60,15 @@ final class ApprovalService {
                 .toList();
     }
 
-    Preview show(final Person person, final ActionRequest wish) {
+    Preview show(final ConsoleUser person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         return shown(person.name(), wish, plan(person.name(), wish));
     }
 
-    Outcome perform(final Person person, final ActionRequest wish) {
+    Outcome perform(final ConsoleUser person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         checkReason(wish);
-        final AdminConsole.Plan plan = plan(person.name(), wish);
+        final AdminRunner.Plan plan = plan(person.name(), wish);
         if (plan.movement() == null) {
             return decide(person.name(), wish, plan);
         }
@@ -78,7 +78,7 @@ final class ApprovalService {
         }
     }
 
-    private Outcome decide(final String person, final ActionRequest wish, final AdminConsole.Plan plan) {
+    private Outcome decide(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
         final Preview shown = shown(person, wish, plan);
         return shown.second() == null
                 ? new Outcome(execute(person, null, wish, plan), null)
@@ -94,13 +94,13 @@ final class ApprovalService {
         return waiting.all();
     }
 
-    Outcome approve(final Person person, final long id) {
+    Outcome approve(final ConsoleUser person, final long id) {
         final PendingApprovals.Request request = waiting.find(id);
         require(person, request.role());
         if (request.person().equals(person.name())) {
             throw new RequestRefusal(403, "SECOND_PERSON", "another person must approve your request");
         }
-        final AdminConsole.Plan plan = plan(request.person(), request.wish());
+        final AdminRunner.Plan plan = plan(request.person(), request.wish());
         waiting.take(id);
         // Requests stored by earlier versions hold the outcome text instead of the effect text.
         if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
@@ -110,7 +110,7 @@ final class ApprovalService {
     }
 
     /** Rejects a pending request. Its author and any operator who could approve it may do so. */
-    void refuse(final Person person, final long id) {
+    void refuse(final ConsoleUser person, final long id) {
         final PendingApprovals.Request request = waiting.find(id);
         if (!request.person().equals(person.name())) {
             require(person, request.role());
@@ -121,10 +121,10 @@ final class ApprovalService {
                 "rejected " + request.person() + "'s " + request.shown().command());
     }
 
-    private AdminConsole.Plan plan(final String person, final ActionRequest wish) {
-        final AdminConsole.Plan plan = actions.plan(wish.action(), values(person, wish));
+    private AdminRunner.Plan plan(final String person, final ActionRequest wish) {
+        final AdminRunner.Plan plan = actions.plan(wish.action(), values(person, wish));
         return isAlreadyCounted(wish, plan.movement())
-                ? new AdminConsole.Plan(plan.command(), plan.effect(), plan.outcome(), null)
+                ? new AdminRunner.Plan(plan.command(), plan.effect(), plan.outcome(), null)
                 : plan;
     }
 
@@ -141,13 +141,13 @@ final class ApprovalService {
                                         .endsWith(" withdrawal " + wish.values().get("ID")));
     }
 
-    private Preview shown(final String person, final ActionRequest wish, final AdminConsole.Plan plan) {
+    private Preview shown(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
         return new Preview(
                 plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
     }
 
     private String execute(
-            final String person, final String second, final ActionRequest wish, final AdminConsole.Plan plan) {
+            final String person, final String second, final ActionRequest wish, final AdminRunner.Plan plan) {
         final Movement movement = plan.movement();
         final AuditLog.Entry entry = audit.begin(
                 person,
@@ -186,7 +186,7 @@ final class ApprovalService {
         }
     }
 
-    private static void require(final Person person, final Role role) {
+    private static void require(final ConsoleUser person, final Role role) {
         if (!person.may(role)) {
             throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role " + role.word());
         }

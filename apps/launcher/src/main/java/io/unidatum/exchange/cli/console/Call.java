@@ -12,7 +12,7 @@ import java.util.Map;
  * @param session the caller's session, or null before login.
  * @param body the JSON body, or the query parameters if there is no body.
  */
-record Call(Person person, Sessions.Session session, JsonNode body, String from) {
+record Call(ConsoleUser person, LoginSessions.Session session, JsonNode body, String from) {
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     /** A text field of the body; null if it is missing or empty. */

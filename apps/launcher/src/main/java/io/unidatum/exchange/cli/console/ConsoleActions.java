@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -30,11 +30,11 @@ final class ConsoleActions {
                             "What this person may do",
                             Stream.of(Role.values()).map(Role::word).toList())));
 
-    private final AdminConsole console;
+    private final AdminRunner console;
     private final Ed25519Key key;
     private final InstantSource clock;
 
-    ConsoleActions(final AdminConsole console, final Ed25519Key key, final InstantSource clock) {
+    ConsoleActions(final AdminRunner console, final Ed25519Key key, final InstantSource clock) {
         this.console = console;
         this.key = key;
         this.clock = clock;
@@ -46,13 +46,13 @@ final class ConsoleActions {
         return forms;
     }
 
-    AdminConsole.Plan plan(final String action, final Map<String, String> values) {
+    AdminRunner.Plan plan(final String action, final Map<String, String> values) {
         if (!action.equals(INVITE)) {
             return console.plan(action, values);
         }
         final String name = name(values);
         final String roles = Role.words(roles(values));
-        return new AdminConsole.Plan(
+        return new AdminRunner.Plan(
                 "exchange desk --invite " + name + " --roles " + roles.replace(" ", ""),
                 "Invite " + name + " as " + roles + ", by a link that works once, within an hour",
                 name + " can log in as " + roles + ", by a link that works once, within an hour",
@@ -69,7 +69,7 @@ final class ConsoleActions {
     }
 
     private static String name(final Map<String, String> values) {
-        return Person.checkName(values.getOrDefault(NAME, "").strip());
+        return ConsoleUser.checkName(values.getOrDefault(NAME, "").strip());
     }
 
     private static Set<Role> roles(final Map<String, String> values) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 
 /** Maps the methods and paths of the operators' API to their handlers. Thread safe. */
 final class ConsoleRoutes {
-    private final AdminConsole console;
+    private final AdminRunner console;
     private final PeopleService people;
     private final ApprovalService approvals;
     private final AuditLog audit;
@@ -21,7 +21,7 @@ final class ConsoleRoutes {
     private final CustomerService customers;
 
     ConsoleRoutes(
-            final AdminConsole console,
+            final AdminRunner console,
             final PeopleService people,
             final ApprovalService approvals,
             final AuditLog audit,

@@ -121,9 +121,9 @@ final class ConsoleServer implements AutoCloseable {
         final String agent = String.valueOf(request.getHeader("User-Agent"));
         final String from =
                 request.remoteAddress().hostAddress() + " " + agent.substring(0, Math.min(agent.length(), 120));
-        final Sessions.Session session =
+        final LoginSessions.Session session =
                 requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
-        final Person person = session == null ? null : people.person(session);
+        final ConsoleUser person = session == null ? null : people.person(session);
         if (requiresLogin && person == null) {
             throw new RequestRefusal(401, "LOG_IN", "log in first");
         }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,11 +37,11 @@ final class CustomerService {
     private static final int MAX_WORDS = 10;
     private static final int MAX_NAME_LENGTH = 100;
 
-    private final AdminConsole console;
+    private final AdminRunner console;
     private final Records records;
     private final AuditLog audit;
 
-    CustomerService(final AdminConsole console, final Records records, final AuditLog audit) {
+    CustomerService(final AdminRunner console, final Records records, final AuditLog audit) {
         this.console = console;
         this.records = records;
         this.audit = audit;
@@ -67,7 +67,7 @@ final class CustomerService {
         return response;
     }
 
-    private Map<String, List<Map<String, Object>>> inRecords(final Person person, final String text) {
+    private Map<String, List<Map<String, Object>>> inRecords(final ConsoleUser person, final String text) {
         if (text.isEmpty()) {
             return records.query(person, List.of("newest"), Map.of());
         }
@@ -80,7 +80,7 @@ final class CustomerService {
         if (number >= 0) {
             searches.add("by-number");
         }
-        final String hash = AdminConsole.transactionId(text.replaceFirst("^0[xX](?=\\p{XDigit}{64}$)", ""));
+        final String hash = AdminRunner.transactionId(text.replaceFirst("^0[xX](?=\\p{XDigit}{64}$)", ""));
         return records.query(
                 person,
                 searches,
@@ -139,7 +139,7 @@ final class CustomerService {
 
     /** Stores a note or name. The text is kept out of the audit log, where it could not be erased with the customer. */
     private Object write(final Call call, final String statement, final String did, final String text) {
-        final Person person = call.person();
+        final ConsoleUser person = call.person();
         require(person);
         account(call);
         audit.note(person.name(), did + " account " + numberOf(call));
@@ -150,13 +150,13 @@ final class CustomerService {
                 Map.of("account", numberOf(call), "author", person.name(), "text", text, "words", words));
     }
 
-    private void auditAccess(final Person person, final String did) {
+    private void auditAccess(final ConsoleUser person, final String did) {
         if (person.seesCustomers()) {
             audit.noteAccess(person.name(), did);
         }
     }
 
-    private static void require(final Person person) {
+    private static void require(final ConsoleUser person) {
         if (!person.seesCustomers()) {
             throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role support or treasury");
         }

@@ -1,15 +1,15 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DeskSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.InstanceCountSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
@@ -93,13 +93,13 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
     public Integer call() {
         final Ed25519Key key = operator.key(data);
         if (invited != null) {
-            print(link(key, Person.checkName(invited), Role.parse(roles)));
+            print(link(key, ConsoleUser.checkName(invited), Role.parse(roles)));
             return 0;
         }
         final TlsFiles files = tls.files(data);
         if (gateway.ctx.testAccounts && desk.port == new DeskSettings().port) {
             // The vault started by 'run' has the same default port. The link printed below shows the actual port.
-            desk.port = PortCheck.portOrEphemeral(desk.host, desk.port);
+            desk.port = RequiredPorts.portOrEphemeral(desk.host, desk.port);
         }
         final Brand branding = brand.get();
         branding.logoFile = branding.logoFile == null ? null : data.resolve(branding.logoFile);
@@ -125,7 +125,7 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
 
     private String link(final Ed25519Key key, final String name, final Set<Role> given) {
         final String scheme = tls.files(data).isPresent() ? "https" : "http";
-        return scheme + "://" + NetworkSettings.connectHost(desk.host) + ":" + desk.port + "/#invitation="
+        return scheme + "://" + BindSettings.connectHost(desk.host) + ":" + desk.port + "/#invitation="
                 + new Invitation(name, given, System.currentTimeMillis()).sign(key);
     }
 

@@ -35,9 +35,9 @@ final class LoginService {
 
     private record Attempts(int number, long until) {}
 
-    Person logIn(final String name, final String password, final String code) {
+    ConsoleUser logIn(final String name, final String password, final String code) {
         countAttempt(name);
-        final Person person = people.find(name);
+        final ConsoleUser person = people.find(name);
         final boolean isValid = passwords.verify(password, person == null ? null : person.password());
         if (!isValid || !consumeTotp(name, HexFormat.of().parseHex(person.secret()), code)) {
             throw new RequestRefusal(
@@ -62,18 +62,18 @@ final class LoginService {
     }
 
     /** Accepts an invitation and stores the operator's credentials. The password is optional in development mode. */
-    Person accept(final String token, final String password, final String code) {
+    ConsoleUser accept(final String token, final String password, final String code) {
         final Invitation invitation = open(token);
-        final Person person;
+        final ConsoleUser person;
         if (isDevelopment && password == null) {
-            person = new Person(invitation.name(), invitation.roles(), null, null, invitation.made());
+            person = new ConsoleUser(invitation.name(), invitation.roles(), null, null, invitation.made());
         } else {
             final byte[] secret = Invitation.secretOf(token, key);
             Passwords.check(password == null ? "" : password, invitation.name() + "@");
             if (!consumeTotp(invitation.name(), secret, code)) {
                 throw new RequestRefusal(401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
             }
-            person = new Person(
+            person = new ConsoleUser(
                     invitation.name(),
                     invitation.roles(),
                     passwords.hash(password),
@@ -87,7 +87,7 @@ final class LoginService {
 
     private Invitation open(final String token) {
         final Invitation invitation = Invitation.read(token, key, clock.instant());
-        final Person before = people.find(invitation.name());
+        final ConsoleUser before = people.find(invitation.name());
         if (before != null && before.invited() >= invitation.made()) {
             throw Invitation.invalid();
         }

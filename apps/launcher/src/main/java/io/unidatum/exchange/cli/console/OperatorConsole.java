@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.operator.admin.AdminConsole;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /** Assembles and runs the services of the operators' page. Thread safe. */
 final class OperatorConsole implements AutoCloseable {
-    private final AdminConsole console;
+    private final AdminRunner console;
     private final AuditLog audit;
     private final Overview overview;
     private final ConsoleServer server;
@@ -25,13 +25,13 @@ final class OperatorConsole implements AutoCloseable {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
         final PeopleFile file = new PeopleFile(folder.resolve("people.json"));
-        console = new AdminConsole(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
+        console = new AdminRunner(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
         overview = new Overview(exchange.processes, new Alarms(exchange.prometheus));
         try {
             final PeopleService people = new PeopleService(
                     file,
                     new LoginService(file, exchange.key, rules.isDevelopment, clock),
-                    new Sessions(clock),
+                    new LoginSessions(clock),
                     audit,
                     clock);
             final ApprovalService approvals = new ApprovalService(

@@ -8,31 +8,31 @@ import java.util.TreeMap;
 
 /** Stores the users of the operators' page in a file that only its owner can read. Thread safe. */
 final class PeopleFile {
-    private final JsonFile<Person[]> file;
-    private final Map<String, Person> people = new TreeMap<>();
+    private final JsonFile<ConsoleUser[]> file;
+    private final Map<String, ConsoleUser> people = new TreeMap<>();
 
     PeopleFile(final Path file) {
-        this.file = new JsonFile<>(file, Person[].class);
+        this.file = new JsonFile<>(file, ConsoleUser[].class);
         this.file.read().ifPresent(kept -> {
-            for (final Person person : kept) {
+            for (final ConsoleUser person : kept) {
                 people.put(person.name(), person);
             }
         });
     }
 
     /** Finds a person by name; null if there is none. */
-    synchronized Person find(final String name) {
+    synchronized ConsoleUser find(final String name) {
         return people.get(name);
     }
 
-    synchronized List<Person> all() {
+    synchronized List<ConsoleUser> all() {
         return List.copyOf(people.values());
     }
 
-    synchronized void put(final Person person) {
-        final Person before = people.put(person.name(), person);
+    synchronized void put(final ConsoleUser person) {
+        final ConsoleUser before = people.put(person.name(), person);
         try {
-            file.write(people.values().toArray(Person[]::new));
+            file.write(people.values().toArray(ConsoleUser[]::new));
         } catch (final UserError ex) {
             if (before == null) {
                 people.remove(person.name());

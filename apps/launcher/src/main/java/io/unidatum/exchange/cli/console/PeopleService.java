@@ -11,14 +11,14 @@ import java.util.Map;
 final class PeopleService {
     private final PeopleFile people;
     private final LoginService logins;
-    private final Sessions sessions;
+    private final LoginSessions sessions;
     private final AuditLog audit;
     private final InstantSource clock;
 
     PeopleService(
             final PeopleFile people,
             final LoginService logins,
-            final Sessions sessions,
+            final LoginSessions sessions,
             final AuditLog audit,
             final InstantSource clock) {
         this.people = people;
@@ -29,15 +29,15 @@ final class PeopleService {
     }
 
     /** A new session. The token is sent to the browser as a cookie. */
-    record NewSession(String token, Person person) {}
+    record NewSession(String token, ConsoleUser person) {}
 
     /** Returns the session for a token, or null if there is none. */
-    Sessions.Session session(final String token) {
+    LoginSessions.Session session(final String token) {
         return token == null ? null : sessions.use(token);
     }
 
-    Person person(final Sessions.Session session) {
-        final Person person = people.find(session.name());
+    ConsoleUser person(final LoginSessions.Session session) {
+        final ConsoleUser person = people.find(session.name());
         return person != null && person.may(Role.VIEWER) ? person : null;
     }
 
@@ -46,7 +46,7 @@ final class PeopleService {
     }
 
     Object accept(final Call call) {
-        final Person person = logins.accept(call.text("token", ""), call.text("password"), call.text("code"));
+        final ConsoleUser person = logins.accept(call.text("token", ""), call.text("password"), call.text("code"));
         // Revoke any existing sessions under this name.
         sessions.end(session -> session.name().equals(person.name()));
         return begin(person, call, "accepted an invitation as " + Role.words(person.roles()));
@@ -57,7 +57,7 @@ final class PeopleService {
         return begin(logins.logIn(name, call.text("password", ""), call.text("code", "")), call, "logged in");
     }
 
-    private NewSession begin(final Person person, final Call call, final String did) {
+    private NewSession begin(final ConsoleUser person, final Call call, final String did) {
         try {
             audit.note(person.name(), did + " from " + call.from());
         } catch (final UserError ex) {
@@ -91,7 +91,7 @@ final class PeopleService {
                         .filter(person -> person.may(Role.VIEWER))
                         .map(person -> Map.of("name", person.name(), "roles", person.roles()))
                         .toList());
-        final List<Sessions.Session> seen = sessions.all().stream()
+        final List<LoginSessions.Session> seen = sessions.all().stream()
                 .filter(session ->
                         isOwner || session.name().equals(call.person().name()))
                 .toList();
@@ -110,7 +110,7 @@ final class PeopleService {
             throw new UserError("there is no operator named " + name);
         }
         audit.note(call.person().name(), "removed " + name);
-        people.put(Person.dismissed(name, clock.millis()));
+        people.put(ConsoleUser.dismissed(name, clock.millis()));
         sessions.end(session -> session.name().equals(name));
         return Map.of();
     }

@@ -51,7 +51,7 @@ final class Records {
      * @return the rows by statement name; the list is empty for a statement that the operator may not run.
      */
     Map<String, List<Map<String, Object>>> query(
-            final Person person, final List<String> names, final Map<String, Object> values) {
+            final ConsoleUser person, final List<String> names, final Map<String, Object> values) {
         try (Connection connection = database.get().getConnection()) {
             connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_MS);
             Sql.execute(connection, "SET statement_timeout = " + TIMEOUT_MS);

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GateSecretSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.decoin.gate.DecoinGate;
 import io.unidatum.exchange.decoin.gate.GateContext;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
                 + "of the active adapter only, and each once.")
 public final class DecoinGateCommand extends DataCommand implements ProcessCommand {
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private DecoinSettings decoin;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.WebhookSecretSettings;
 import io.unidatum.exchange.webhooks.SenderContext;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "webhooks", description = "Sends webhooks to customers' servers. Run it outside the internal network.")
 public final class WebhooksCommand extends DataCommand implements ProcessCommand {
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private final ComponentSettings<SenderContext> sender = new ComponentSettings<>(new SenderContext());

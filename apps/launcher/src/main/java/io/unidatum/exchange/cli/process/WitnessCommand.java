@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
 import io.unidatum.exchange.cli.settings.PromotionSecretSettings;
 import io.unidatum.exchange.cli.settings.SettingGroup;
@@ -27,7 +27,7 @@ public final class WitnessCommand extends DataCommand implements ProcessCommand 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private Settings witness;

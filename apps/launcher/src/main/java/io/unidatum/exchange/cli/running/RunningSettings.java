@@ -16,7 +16,7 @@ public final class RunningSettings {
 
     /** Adds the settings of the exchange in the data folder, if one runs there. */
     public static SettingSource add(final SettingSource source) {
-        final Path file = new DataFolder(source.dataDir()).settings();
+        final Path file = new LocalDataFolder(source.dataDir()).settings();
         if (!Files.isReadable(file)) {
             return source;
         }
@@ -35,7 +35,7 @@ public final class RunningSettings {
     }
 
     /** Writes the settings at start-up. They must not include secrets. */
-    public static void write(final DataFolder folder, final Map<String, String> settings) {
+    public static void write(final LocalDataFolder folder, final Map<String, String> settings) {
         try {
             Files.writeString(
                     folder.settings(),
@@ -49,7 +49,7 @@ public final class RunningSettings {
     }
 
     /** Deletes the settings file after the exchange has stopped. */
-    public static void delete(final DataFolder folder) {
+    public static void delete(final LocalDataFolder folder) {
         try {
             Files.deleteIfExists(folder.settings());
         } catch (final IOException ex) {

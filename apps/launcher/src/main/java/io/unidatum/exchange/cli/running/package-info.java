@@ -1,7 +1,7 @@
 /**
  * Inspects a running exchange: its files, processes, health and logs.
  *
- * <p>{@link io.unidatum.exchange.cli.running.DataFolder} defines the file layout, and
+ * <p>{@link io.unidatum.exchange.cli.running.LocalDataFolder} defines the file layout, and
  * {@link io.unidatum.exchange.cli.running.Health} queries a process.
  */
 package io.unidatum.exchange.cli.running;

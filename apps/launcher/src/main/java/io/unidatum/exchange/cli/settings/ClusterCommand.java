@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 /** Base class of the commands that connect to the cluster or run one of its members. */
 public abstract class ClusterCommand extends DataCommand {
     @Mixin
-    protected NetworkSettings network;
+    protected BindSettings network;
 
     @Mixin
     protected ClusterSettings cluster;

@@ -24,7 +24,7 @@ public final class DeskSettings extends SettingGroup {
             allowed = "amounts such as USD=1000,BTC=0.05, or none",
             text = "How much one operator can move per day on the operators' page without a second one's approval, "
                     + "such as `USD=1000,BTC=0.05`. Assets that are not listed always need approval")
-    private Amounts limits = Amounts.NONE;
+    private AssetAmounts limits = AssetAmounts.NONE;
 
     @Setting(
             name = "PROMETHEUS_URL",

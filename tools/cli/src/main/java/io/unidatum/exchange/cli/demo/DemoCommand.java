@@ -8,10 +8,10 @@ import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.TestTraders;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
     private DataSettings data;
 
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private GatewaySettings gateway;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.demo;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -70,7 +70,7 @@ final class LedgerDatabase implements AutoCloseable {
         properties.setProperty("password", settings.password(data));
         properties.setProperty("connectTimeout", "10");
         properties.setProperty("socketTimeout", "60");
-        final String host = NetworkSettings.connectHost(settings.server.host);
+        final String host = BindSettings.connectHost(settings.server.host);
         final String url = "jdbc:postgresql://" + host + ":" + settings.server.port + "/" + settings.server.database;
         try {
             final Connection connection = DriverManager.getConnection(url, properties);

@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.devnet;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
         description = "Runs a development DeCoin node. For development and tests only: anybody can create DEC on it.")
 public final class DecoinDevnetCommand extends DataCommand {
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private final ComponentSettings<DecoinDevnetContext> devnet = new ComponentSettings<>(new DecoinDevnetContext());

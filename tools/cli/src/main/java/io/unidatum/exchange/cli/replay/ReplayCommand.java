@@ -9,9 +9,9 @@ import io.unidatum.exchange.cli.rest.PublicBook;
 import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.TestTraders;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
     private DataSettings data;
 
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private GatewaySettings gateway;

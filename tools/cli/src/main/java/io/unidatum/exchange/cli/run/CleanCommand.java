@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ public final class CleanCommand extends DataCommand {
 
     @Override
     public Integer call() {
-        final DataFolder folder = new DataFolder(data.dataDir());
+        final LocalDataFolder folder = new LocalDataFolder(data.dataDir());
         if (!Files.exists(folder.root())) {
             out().println("There is nothing to erase in " + folder.root());
             return 0;

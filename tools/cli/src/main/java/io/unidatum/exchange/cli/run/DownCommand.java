@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.RunningSettings;
@@ -25,7 +25,7 @@ public final class DownCommand extends DataCommand implements UsesRunningSetting
     @Override
     public Integer call() throws InterruptedException {
         final PrintWriter out = out();
-        final DataFolder folder = new DataFolder(data.dataDir());
+        final LocalDataFolder folder = new LocalDataFolder(data.dataDir());
         final PidFile pids = PidFile.read(folder.pidFile());
         if (pids.liveProcesses().isEmpty()) {
             out.println("No exchange runs in DATA_DIR=" + folder.root());

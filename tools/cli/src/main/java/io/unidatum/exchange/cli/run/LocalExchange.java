@@ -4,10 +4,10 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
-import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.InstanceSettings;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
@@ -51,7 +51,7 @@ final class LocalExchange {
 
     private final RunOptions options;
     private final ExplicitSettings given;
-    private final DataFolder folder;
+    private final LocalDataFolder folder;
     private final String host;
     private final int accountsPort;
     private final int vaultPort;
@@ -60,7 +60,7 @@ final class LocalExchange {
     private final Map<String, String> environment;
     private final List<MemberEndpoints> members;
 
-    LocalExchange(final RunOptions options, final ExplicitSettings given, final DataFolder folder) {
+    LocalExchange(final RunOptions options, final ExplicitSettings given, final LocalDataFolder folder) {
         this.options = options;
         this.given = given;
         this.folder = folder;
@@ -88,7 +88,7 @@ final class LocalExchange {
     }
 
     private int port(final String name, final int port) {
-        return given.isGiven(name) ? port : PortCheck.portOrEphemeral(options.network.bindHost, port);
+        return given.isGiven(name) ? port : RequiredPorts.portOrEphemeral(options.network.bindHost, port);
     }
 
     /** The host name or address at which clients on this machine reach everything. */
@@ -200,7 +200,7 @@ final class LocalExchange {
 
     void checkPorts() {
         final String bound = options.network.bindHost;
-        final PortCheck check = new PortCheck();
+        final RequiredPorts check = new RequiredPorts();
         for (int copy = 0; copy < options.copies.gateways; copy++) {
             check.tcp(bound, options.gateway.ctx.restPort + copy, "REST_PORT")
                     .tcp(bound, options.gateway.ctx.webSocketPort + copy, "WS_PORT");
@@ -240,7 +240,7 @@ final class LocalExchange {
             check.tcp(bound, options.devnet.get().port, "DECOIN_DEVNET_PORT");
         }
         for (final MemberEndpoints member : members) {
-            if (PortCheck.isLocalAddress(member.host())) {
+            if (RequiredPorts.isLocalAddress(member.host())) {
                 check.member(member);
             }
         }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.demo.SimulatedTraders;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.RunningSettings;
@@ -53,7 +53,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
     @Override
     public Integer call() throws InterruptedException {
         final RunConsole console = new RunConsole(out());
-        final DataFolder folder = new DataFolder(options.data.dataDir());
+        final LocalDataFolder folder = new LocalDataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
         folder.create();
         if (source.isNewDeployment()) {
@@ -127,7 +127,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         console.line("Stopping the exchange");
         traders.close();
         supervisor.stop(stopTimeout());
-        RunningSettings.delete(new DataFolder(options.data.dataDir()));
+        RunningSettings.delete(new LocalDataFolder(options.data.dataDir()));
         pids.delete();
         console.line("The exchange has stopped. Its state is in " + options.data.dataDir());
     }
@@ -164,7 +164,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         }
     }
 
-    private static UserError alreadyRunning(final DataFolder folder) {
+    private static UserError alreadyRunning(final LocalDataFolder folder) {
         final ProcessIdentity launcher =
                 PidFile.read(folder.pidFile()).entries().get(PidFile.LAUNCHER);
         return new UserError("an exchange is already running in DATA_DIR=" + folder.root()

@@ -4,6 +4,7 @@ import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.ArchiveSettings;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
@@ -15,7 +16,6 @@ import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.cli.settings.InstanceCountSettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
@@ -48,7 +48,7 @@ final class RunOptions {
     private HeapSettings heaps;
 
     @Mixin
-    NetworkSettings network;
+    BindSettings network;
 
     @Mixin
     ClusterSettings cluster;

@@ -5,8 +5,8 @@ import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
 import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.cli.operator.admin.Bootstrap;
-import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -38,7 +38,7 @@ final class StartSequence {
 
     private final RunOptions options;
     private final LocalExchange exchange;
-    private final DataFolder folder;
+    private final LocalDataFolder folder;
     private final Supervisor supervisor;
     private final RunConsole console;
     private final long beginNs = System.nanoTime();
@@ -47,7 +47,7 @@ final class StartSequence {
     StartSequence(
             final RunOptions options,
             final LocalExchange exchange,
-            final DataFolder folder,
+            final LocalDataFolder folder,
             final Supervisor supervisor,
             final RunConsole console) {
         this.options = options;
@@ -134,7 +134,7 @@ final class StartSequence {
     }
 
     private Void bootstrap(final RunSecrets secrets) throws InterruptedException {
-        final String mark = DataFolder.bootstrapLine(
+        final String mark = LocalDataFolder.bootstrapLine(
                 List.of(
                         secrets.operator().publicKeyHex(),
                         secrets.gateway().publicKeyHex(),

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.Distribution;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +12,9 @@ import java.util.List;
 final class Welcome {
     private final RunOptions options;
     private final LocalExchange exchange;
-    private final DataFolder folder;
+    private final LocalDataFolder folder;
 
-    Welcome(final RunOptions options, final LocalExchange exchange, final DataFolder folder) {
+    Welcome(final RunOptions options, final LocalExchange exchange, final LocalDataFolder folder) {
         this.options = options;
         this.exchange = exchange;
         this.folder = folder;

@@ -3,6 +3,6 @@
  * that stop that exchange or erase its data.
  *
  * <p>Start with {@link io.unidatum.exchange.cli.run.RunCommand}. {@link io.unidatum.exchange.cli.run.Supervisor}
- * manages the processes, and {@link io.unidatum.exchange.cli.running.DataFolder} defines the file layout.
+ * manages the processes, and {@link io.unidatum.exchange.cli.running.LocalDataFolder} defines the file layout.
  */
 package io.unidatum.exchange.cli.run;

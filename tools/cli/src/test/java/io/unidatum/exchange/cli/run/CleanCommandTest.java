@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.ExchangeCommand;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ class CleanCommandTest {
 
     @Test
     void shouldRefuseToEraseWhileTheExchangeRuns() {
-        final DataFolder folder = new DataFolder(temporary.resolve("data"));
+        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         PidFile.begin(folder.pidFile()).put("node-0", ProcessIdentity.current());
 
@@ -31,7 +31,7 @@ class CleanCommandTest {
 
     @Test
     void shouldEraseAnExchangeWithoutTestAccountsOnlyWhenToldTwice() throws Exception {
-        final DataFolder folder = new DataFolder(temporary.resolve("data"));
+        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         Files.writeString(folder.bootstrapMark(), "1 ab cd ef 01 false\n");
         final Map<String, String> settings = Map.of("DATA_DIR", folder.root().toString());

@@ -38,7 +38,7 @@ final class AccountActions {
         void run(final OperatorClient client) {
             applyAndReport(
                     client,
-                    Requests.createAccount(account, FeeActions.tier(feeTier)),
+                    AdminRequests.createAccount(account, FeeActions.tier(feeTier)),
                     "Account " + account + " is created");
         }
     }
@@ -196,7 +196,7 @@ final class AccountActions {
             final String outcome = (before == null ? "A new API key" : "API key") + number + state(key);
             propose(client, effect(instruction, before, key, limits));
             beforeChange(client, effect(outcome, before, key, limits));
-            applyAndReport(client, Requests.setApiKey(key), "API key " + keyId + state(key));
+            applyAndReport(client, AdminRequests.setApiKey(key), "API key " + keyId + state(key));
             if (spendFreely) {
                 applyAndReport(
                         client,

@@ -26,7 +26,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
     /**
      * A positional parameter or an option.
      *
-     * @param name the key that {@link AdminConsole} expects, such as {@code SYMBOL} or {@code --for}.
+     * @param name the key that {@link AdminRunner} expects, such as {@code SYMBOL} or {@code --for}.
      * @param kind the value's label in the help, such as {@code ASSET} or {@code PPM}; {@code FLAG} if it takes no
      *     value, and {@code NUMBER} for a plain integer.
      * @param fallback the default value, or null.

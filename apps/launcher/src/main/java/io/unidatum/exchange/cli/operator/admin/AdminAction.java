@@ -98,7 +98,7 @@ abstract class AdminAction extends ClusterCommand {
      *
      * @throws UserError if it is rejected or no result arrives.
      */
-    static CommandResult apply(final OperatorClient client, final Request request) {
+    static CommandResult apply(final OperatorClient client, final AdminRequest request) {
         final CommandResult result;
         try {
             result = client.send(request).join();
@@ -112,7 +112,7 @@ abstract class AdminAction extends ClusterCommand {
     }
 
     /** Sends a command, waits for its result, and prints the success message with the journal sequence. */
-    final CommandResult applyAndReport(final OperatorClient client, final Request request, final String done) {
+    final CommandResult applyAndReport(final OperatorClient client, final AdminRequest request, final String done) {
         final CommandResult result;
         try {
             result = apply(client, request);

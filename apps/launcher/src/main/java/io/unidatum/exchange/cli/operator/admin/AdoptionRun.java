@@ -84,7 +84,7 @@ final class AdoptionRun {
             return true;
         }
         try {
-            AdminAction.apply(client, Requests.raiseIds(last));
+            AdminAction.apply(client, AdminRequests.raiseIds(last));
             return true;
         } catch (final UserError ex) {
             out.println("New orders, trades and withdrawals may reuse lost ids: " + ex.getMessage()
@@ -137,7 +137,7 @@ final class AdoptionRun {
             final long account, final int assetId, final String asset, final long amount, final String reason) {
         final String sum = Decimal8.format(amount) + " " + asset;
         try {
-            AdminAction.apply(client, Requests.adjust(account, assetId, -amount, reason));
+            AdminAction.apply(client, AdminRequests.adjust(account, assetId, -amount, reason));
         } catch (final UserError ex) {
             out.println("Account " + account + " still has " + sum + " of " + reason + ": " + ex.getMessage()
                     + ". Deposits are credited again once settlement has resumed: then adopt again");

@@ -114,7 +114,7 @@ public final class Bootstrap {
             // The stages run in sequence, because each depends on the previous one.
             final boolean isNew = apply(client, List.of(genesis()));
             if (isNew && testAccounts) {
-                apply(client, List.of(Requests.setEncodingVersion(UNSIGNED_ENCODING_VERSION)));
+                apply(client, List.of(AdminRequests.setEncodingVersion(UNSIGNED_ENCODING_VERSION)));
             } else if (isNew) {
                 enableLatestVersion(client);
             } else {
@@ -122,7 +122,7 @@ public final class Bootstrap {
                 // UNSUPPORTED_VERSION means that the exchange already uses a later version.
                 applyBatch(
                         client,
-                        List.of(Requests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
+                        List.of(AdminRequests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
                         Set.of(RejectReason.UNSUPPORTED_VERSION));
             }
             if (isNew && members.size() == 1) {
@@ -130,7 +130,7 @@ public final class Bootstrap {
                 // node, so lower that threshold.
                 apply(
                         client,
-                        List.of(Requests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
+                        List.of(AdminRequests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
             }
             apply(client, assetsAndRoles(gateway, adapter, node));
             apply(client, instruments());
@@ -147,13 +147,13 @@ public final class Bootstrap {
             }
             if (people != null) {
                 // This comes last, because early encoding versions do not support the accounts role.
-                apply(client, List.of(Requests.setPrincipal(people, Role.ACCOUNTS, true)));
+                apply(client, List.of(AdminRequests.setPrincipal(people, Role.ACCOUNTS, true)));
             }
         }
     }
 
     private void enableLatestVersion(final OperatorClient client) {
-        final CommandResult result = AdminAction.apply(client, Requests.setEncodingVersion(ENCODING_VERSION));
+        final CommandResult result = AdminAction.apply(client, AdminRequests.setEncodingVersion(ENCODING_VERSION));
         ClusterCapacity.setDefaults(client, members, result.lastSequence());
     }
 
@@ -170,7 +170,7 @@ public final class Bootstrap {
                 .ifPresent(leader -> ClusterCapacity.setDefaults(client, members, leader.lastSequenceOr(0)));
     }
 
-    private Request genesis() {
+    private AdminRequest genesis() {
         return commands -> {
             final GenesisEncoder command = commands.genesis();
             Hash256.put(command.operatorKey(), operator.publicKey());
@@ -180,51 +180,51 @@ public final class Bootstrap {
         };
     }
 
-    private static List<Request> assetsAndRoles(final byte[] gateway, final byte[] adapter, final byte[] node) {
-        final List<Request> requests = new ArrayList<>();
-        StandardExchange.assets().forEach((id, name) -> requests.add(Requests.createAsset(id, name)));
+    private static List<AdminRequest> assetsAndRoles(final byte[] gateway, final byte[] adapter, final byte[] node) {
+        final List<AdminRequest> requests = new ArrayList<>();
+        StandardExchange.assets().forEach((id, name) -> requests.add(AdminRequests.createAsset(id, name)));
         if (gateway != null) {
-            requests.add(Requests.setPrincipal(gateway, Role.GATEWAY, true));
+            requests.add(AdminRequests.setPrincipal(gateway, Role.GATEWAY, true));
         }
         if (adapter != null) {
-            requests.add(Requests.setPrincipal(adapter, Role.ADAPTER, true));
-            requests.add(Requests.setConsumer(LEDGER, true, "the ledger in PostgreSQL"));
+            requests.add(AdminRequests.setPrincipal(adapter, Role.ADAPTER, true));
+            requests.add(AdminRequests.setConsumer(LEDGER, true, "the ledger in PostgreSQL"));
         }
         if (node != null) {
-            requests.add(Requests.setPrincipal(node, Role.NODE, true));
+            requests.add(AdminRequests.setPrincipal(node, Role.NODE, true));
         }
         return requests;
     }
 
-    private static List<Request> instruments() {
+    private static List<AdminRequest> instruments() {
         return StandardExchange.instruments().stream()
-                .map(Requests::createInstrument)
+                .map(AdminRequests::createInstrument)
                 .toList();
     }
 
-    private static List<Request> accounts() {
-        final List<Request> requests = new ArrayList<>();
-        StandardExchange.testAccounts().forEach(account -> requests.add(Requests.createAccount(account, 0)));
+    private static List<AdminRequest> accounts() {
+        final List<AdminRequest> requests = new ArrayList<>();
+        StandardExchange.testAccounts().forEach(account -> requests.add(AdminRequests.createAccount(account, 0)));
         return requests;
     }
 
-    private static List<Request> funds() {
-        final List<Request> requests = new ArrayList<>();
+    private static List<AdminRequest> funds() {
+        final List<AdminRequest> requests = new ArrayList<>();
         requests.add(deposit(ReservedAccounts.CLEARING, StandardExchange.DEC, StandardExchange.CLEARING_FLOAT));
         StandardExchange.testAccounts().forEach(account -> StandardExchange.testFunds()
                 .forEach((asset, amount) -> requests.add(deposit(account, asset, amount))));
         return requests;
     }
 
-    private List<Request> withdrawals() {
+    private List<AdminRequest> withdrawals() {
         return StandardExchange.assets().entrySet().stream()
                 .filter(asset -> withdrawable.contains(asset.getValue()))
                 .map(asset -> WithdrawalRequests.rules(StandardExchange.testWithdrawals(asset.getKey()), "development"))
                 .toList();
     }
 
-    private static Request deposit(final long account, final int asset, final long amount) {
-        return Requests.deposit(account, asset, amount, depositId("development funds " + account + " " + asset));
+    private static AdminRequest deposit(final long account, final int asset, final long amount) {
+        return AdminRequests.deposit(account, asset, amount, depositId("development funds " + account + " " + asset));
     }
 
     /** Converts a reference to a 32-byte id. A hex transaction hash is decoded; any other text is hashed. */
@@ -238,7 +238,7 @@ public final class Bootstrap {
     }
 
     /** Sends the requests in batches, and returns whether at least one had not been applied before. */
-    private static boolean apply(final OperatorClient client, final List<Request> requests) {
+    private static boolean apply(final OperatorClient client, final List<AdminRequest> requests) {
         boolean isNew = false;
         for (int first = 0; first < requests.size(); first += BATCH_SIZE) {
             isNew |= applyBatch(
@@ -248,7 +248,7 @@ public final class Bootstrap {
     }
 
     private static boolean applyBatch(
-            final OperatorClient client, final List<Request> requests, final Set<RejectReason> alreadyApplied) {
+            final OperatorClient client, final List<AdminRequest> requests, final Set<RejectReason> alreadyApplied) {
         boolean isNew = false;
         final List<CompletableFuture<CommandResult>> results =
                 requests.stream().map(client::send).toList();

@@ -37,9 +37,9 @@ record CheckRecords(DataSource database) {
             WHERE person_id = (SELECT person_id FROM people.person WHERE email_key = ?) AND state = 'waiting'""";
 
     /** Returns the customers and deposits awaiting a decision, and all open withdrawals. */
-    List<Check> list() throws SQLException {
+    List<ScreeningStatus> list() throws SQLException {
         try (Connection connection = database.getConnection()) {
-            final List<Check> checks = new ArrayList<>();
+            final List<ScreeningStatus> checks = new ArrayList<>();
             if (Sql.is(connection, HAS_PEOPLE_SCHEMA)) {
                 checks.addAll(Sql.list(connection, CUSTOMERS, CheckRecords::read));
             }
@@ -65,7 +65,7 @@ record CheckRecords(DataSource database) {
         }
     }
 
-    private static Check read(final ResultSet row) throws SQLException {
-        return new Check(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
+    private static ScreeningStatus read(final ResultSet row) throws SQLException {
+        return new ScreeningStatus(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
     }
 }

@@ -76,7 +76,7 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
         return Movement.ofWithdrawal(Long.parseLong(id), state());
     }
 
-    List<Check> checks() {
+    List<ScreeningStatus> checks() {
         try {
             return records().list();
         } catch (final SQLException ex) {

@@ -41,7 +41,7 @@ final class ClusterActions {
                     (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
             applyAndReport(
                     client,
-                    Requests.setPrincipal(
+                    AdminRequests.setPrincipal(
                             InitAction.publicKey(publicKey),
                             io.unidatum.exchange.sbe.common.Role.valueOf(role.name()),
                             !disable),
@@ -133,7 +133,7 @@ final class ClusterActions {
                         .forEach(doubt -> out().println("Warning: " + doubt));
             }
             final CommandResult result = applyAndReport(
-                    client, Requests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
+                    client, AdminRequests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
             if (version >= EncodingVersions.CAPACITY) {
                 ClusterCapacity.setDefaults(client, cluster.members(), result.lastSequence())
                         .ifPresent(this::printLimits);

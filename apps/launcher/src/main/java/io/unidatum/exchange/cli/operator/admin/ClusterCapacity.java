@@ -52,7 +52,7 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
             return Optional.empty();
         }
         final Capacity limits = before.profile().limitsFor(before.facts.usage());
-        final CommandResult result = AdminAction.apply(client, Requests.setCapacity(limits, "default limits"));
+        final CommandResult result = AdminAction.apply(client, AdminRequests.setCapacity(limits, "default limits"));
         return Optional.of(read(members, result.lastSequence()));
     }
 

@@ -41,7 +41,7 @@ final class DryRunClient extends OperatorClient {
     }
 
     @Override
-    CompletableFuture<CommandResult> send(final Request request) {
+    CompletableFuture<CommandResult> send(final AdminRequest request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         request.encode(buffer, 0, 0, 0);
         command = buffer;

@@ -51,7 +51,7 @@ final class FundActions {
             final String done =
                     "Account " + account + " is credited with " + Decimal8.format(units) + " " + target.name();
             try {
-                applyAndReport(client, Requests.deposit(account, target.assetId(), units, depositId), done);
+                applyAndReport(client, AdminRequests.deposit(account, target.assetId(), units, depositId), done);
             } catch (final UserError ex) {
                 if (!Rejects.isCauseOf(RejectReason.DEPOSIT_NOT_CHECKED, ex)) {
                     throw ex;
@@ -108,7 +108,7 @@ final class FundActions {
             propose(client, "Adjust account " + account + " by " + Decimal8.format(units) + " " + target.name());
             applyAndReport(
                     client,
-                    Requests.adjust(account, target.assetId(), units, reason(reason)),
+                    AdminRequests.adjust(account, target.assetId(), units, reason(reason)),
                     "Account " + account + " is adjusted by " + Decimal8.format(units) + " " + target.name());
         }
     }

@@ -24,7 +24,7 @@ final class MarketActions {
 
         @Override
         void run(final OperatorClient client) {
-            applyAndReport(client, Requests.createAsset(assetId, name), "Asset " + name + " is created");
+            applyAndReport(client, AdminRequests.createAsset(assetId, name), "Asset " + name + " is created");
         }
     }
 
@@ -79,7 +79,7 @@ final class MarketActions {
             if (model == null && (tick == null || lot == null || maxQuantity == null)) {
                 throw new UserError("give --tick, --lot and --max-quantity, or an instrument to copy with --like");
             }
-            final InstrumentTerms terms = new InstrumentTerms(
+            final InstrumentDefinition terms = new InstrumentDefinition(
                     instrumentId,
                     name,
                     asset(view, name.substring(0, slash)).assetId(),
@@ -88,8 +88,8 @@ final class MarketActions {
                     lot == null ? model.lotSize() : decimal(lot),
                     maxQuantity == null ? model.maxOrderQuantity() : decimal(maxQuantity),
                     band != null ? band : model == null ? BAND : model.protectionBand());
-            final Request rules = model == null ? null : rulesOf(model, terms);
-            applyAndReport(client, Requests.createInstrument(terms), "Instrument " + name + " is created");
+            final AdminRequest rules = model == null ? null : rulesOf(model, terms);
+            applyAndReport(client, AdminRequests.createInstrument(terms), "Instrument " + name + " is created");
             if (rules != null) {
                 applyAndReport(client, rules, name + " has the rules of " + model.symbol());
             }
@@ -99,7 +99,7 @@ final class MarketActions {
          * Returns a request that copies the price collar and the halt and auction durations from {@code model}, or null
          * if they all have their default values.
          */
-        private static Request rulesOf(final InstrumentView model, final InstrumentTerms terms) {
+        private static AdminRequest rulesOf(final InstrumentView model, final InstrumentDefinition terms) {
             final int collar = model.collar();
             final long haltNs = model.haltDuration();
             final long auctionNs = model.auctionDuration();

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.client.ClientDriver;
@@ -65,7 +65,7 @@ class OperatorClient implements AutoCloseable {
             final DataSettings data,
             final OperatorSettings operator,
             final ClusterSettings cluster,
-            final NetworkSettings network) {
+            final BindSettings network) {
         return connect(operator.key(data), cluster.members(), network.ownHost(), TIMEOUT_NS);
     }
 
@@ -122,7 +122,7 @@ class OperatorClient implements AutoCloseable {
     }
 
     /** Sends a command. The future completes with the result, whether the command is accepted or rejected. */
-    CompletableFuture<CommandResult> send(final Request request) {
+    CompletableFuture<CommandResult> send(final AdminRequest request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
         final int length = request.encode(buffer, random.nextLong(), random.nextLong(), validUntil);

@@ -208,7 +208,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
             AdminAction.apply(
                     client,
-                    Requests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
+                    AdminRequests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
             report("PostgreSQL is promoted.");
             final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(
@@ -216,7 +216,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
             adopted.copy()
                     .completeOnTimeout(false, COMPARISON_S, TimeUnit.SECONDS)
                     .join();
-            keys.forEach(key -> AdminAction.apply(client, Requests.setPrincipal(key, Role.GATEWAY, true)));
+            keys.forEach(key -> AdminAction.apply(client, AdminRequests.setPrincipal(key, Role.GATEWAY, true)));
             report("The gateways take orders.");
             final boolean isAdopted = adopted.join();
             printLostRecords(first.join(), takeOver);

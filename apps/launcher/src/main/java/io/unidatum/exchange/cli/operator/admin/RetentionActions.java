@@ -75,7 +75,7 @@ final class RetentionActions {
             }
             applyAndReport(
                     client,
-                    Requests.setConsumer(name, choice.register, reason(reason)),
+                    AdminRequests.setConsumer(name, choice.register, reason(reason)),
                     "Consumer " + name + (choice.register ? " is registered" : " is removed"));
         }
 
@@ -129,7 +129,7 @@ final class RetentionActions {
             if (members < 1 || members > 16) {
                 throw new UserError("--scarce-members must be a number from 1 to 16");
             }
-            applyAndReport(client, Requests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
+            applyAndReport(client, AdminRequests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
         }
     }
 

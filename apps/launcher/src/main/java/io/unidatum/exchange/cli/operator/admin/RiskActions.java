@@ -120,7 +120,7 @@ final class RiskActions {
             final int instrumentId =
                     symbol == null ? 0 : instrument(view(), symbol).instrumentId();
             final Side sides = side == null ? Side.NULL_VAL : Side.valueOf(side.name());
-            final Request request = firm && number != 0
+            final AdminRequest request = firm && number != 0
                     ? commands -> commands.account(number)
                             .firmMassCancel()
                             .instrumentId(instrumentId)

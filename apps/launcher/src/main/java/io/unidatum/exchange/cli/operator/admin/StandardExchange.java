@@ -35,12 +35,12 @@ public final class StandardExchange {
         return assets;
     }
 
-    static List<InstrumentTerms> instruments() {
+    static List<InstrumentDefinition> instruments() {
         return List.of(
-                InstrumentTerms.of(1, "DEC/USD", DEC, USD, "0.0001", "0.0001", "10000000", TEN_PERCENT),
-                InstrumentTerms.of(2, "BTC/USD", BTC, USD, "0.01", "0.000001", "10000", TEN_PERCENT),
-                InstrumentTerms.of(3, "ETH/USD", ETH, USD, "0.01", "0.00001", "100000", TEN_PERCENT),
-                InstrumentTerms.of(4, "DEC/BTC", DEC, BTC, "0.0000001", "0.1", "10000000", TEN_PERCENT));
+                InstrumentDefinition.of(1, "DEC/USD", DEC, USD, "0.0001", "0.0001", "10000000", TEN_PERCENT),
+                InstrumentDefinition.of(2, "BTC/USD", BTC, USD, "0.01", "0.000001", "10000", TEN_PERCENT),
+                InstrumentDefinition.of(3, "ETH/USD", ETH, USD, "0.01", "0.00001", "100000", TEN_PERCENT),
+                InstrumentDefinition.of(4, "DEC/BTC", DEC, BTC, "0.0000001", "0.1", "10000000", TEN_PERCENT));
     }
 
     /** Returns the development accounts: the public test accounts and those reserved for the first sign-ups. */

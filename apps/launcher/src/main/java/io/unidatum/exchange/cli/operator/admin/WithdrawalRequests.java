@@ -11,7 +11,7 @@ final class WithdrawalRequests {
 
     private WithdrawalRequests() {}
 
-    static Request rules(final WithdrawalRulesView rules, final String reason) {
+    static AdminRequest rules(final WithdrawalRulesView rules, final String reason) {
         return commands -> commands.setWithdrawalRules()
                 .assetId(rules.assetId())
                 .fee(rules.fee())
@@ -21,7 +21,7 @@ final class WithdrawalRequests {
                 .reason(reason);
     }
 
-    static Request complete(
+    static AdminRequest complete(
             final WithdrawalView withdrawal, final byte[] transactionId, final long networkFee, final String reason) {
         return AdapterCommands.end(
                 withdrawal.account(),
@@ -32,7 +32,7 @@ final class WithdrawalRequests {
                 reason)::encode;
     }
 
-    static Request fail(final WithdrawalView withdrawal, final String reason) {
+    static AdminRequest fail(final WithdrawalView withdrawal, final String reason) {
         return AdapterCommands.failWithdrawal(withdrawal.account(), withdrawal.withdrawalId(), reason)::encode;
     }
 }

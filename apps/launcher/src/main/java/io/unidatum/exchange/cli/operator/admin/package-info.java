@@ -1,7 +1,7 @@
 /**
  * Operator commands that change or inspect a running cluster.
  *
- * <p>{@link io.unidatum.exchange.cli.operator.admin.Requests} builds cluster commands, and
+ * <p>{@link io.unidatum.exchange.cli.operator.admin.AdminRequests} builds cluster commands, and
  * {@link io.unidatum.exchange.cli.operator.admin.OperatorClient} sends them with the operator's key.
  * {@link io.unidatum.exchange.cli.operator.admin.Bootstrap} uses both to initialise a new exchange.
  */

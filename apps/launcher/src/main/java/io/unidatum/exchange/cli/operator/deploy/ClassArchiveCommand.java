@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.operator.deploy;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.Bootstrap;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.gateway.EdgeGateway;
@@ -155,7 +155,7 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
         UserError taken = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             final int first = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT - count);
-            final PortCheck check = new PortCheck();
+            final RequiredPorts check = new RequiredPorts();
             for (int port = first; port < first + count; port++) {
                 check.tcp(HOST, port, "it").udp(HOST, port, "it");
             }

@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.journal;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         })
 final class FollowCommand implements Callable<Integer>, UsesRunningSettings {
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private ClusterSettings cluster;

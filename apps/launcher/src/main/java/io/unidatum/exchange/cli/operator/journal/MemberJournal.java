@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.journal;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalAccess;
@@ -28,7 +28,7 @@ final class MemberJournal {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private ClusterSettings cluster;

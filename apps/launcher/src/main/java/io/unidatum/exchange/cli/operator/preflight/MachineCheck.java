@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Checks the machine's address, memory, open file limit, shared memory and clock. */
-record MachineCheck(Set<Part> parts, Findings findings) {
+record MachineCheck(Set<HostProcess> parts, Findings findings) {
     private static final String ADDRESS = "address";
     private static final String MEMORY = "memory";
     private static final String CLOCK = "clock";
@@ -22,12 +22,12 @@ record MachineCheck(Set<Part> parts, Findings findings) {
     private static final long PROGRAM_S = 5;
 
     void address(final String bindHost, final MemberEndpoints member) {
-        if (!PortCheck.isLocalAddress(bindHost)) {
+        if (!RequiredPorts.isLocalAddress(bindHost)) {
             findings.fail(ADDRESS, "BIND_HOST=" + bindHost + " is not an address of this machine: correct it");
         } else {
             findings.ok(ADDRESS, bindHost + " is this machine's");
         }
-        if (parts.contains(Part.NODE) && !PortCheck.isLocalAddress(member.host())) {
+        if (parts.contains(HostProcess.NODE) && !RequiredPorts.isLocalAddress(member.host())) {
             findings.fail(
                     ADDRESS,
                     "CLUSTER_HOSTS has member " + member.memberId() + " at " + member.host()
@@ -38,7 +38,7 @@ record MachineCheck(Set<Part> parts, Findings findings) {
     void memory(final boolean serverProfile, final Path shared) {
         final long total =
                 ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize() / GIB;
-        final int needed = parts.stream().mapToInt(Part::serverGib).sum();
+        final int needed = parts.stream().mapToInt(HostProcess::serverGib).sum();
         if (!serverProfile) {
             findings.warn(MEMORY, "JVM_PROFILE=small is for trying things: set JVM_PROFILE=server in production");
         } else if (total < needed) {

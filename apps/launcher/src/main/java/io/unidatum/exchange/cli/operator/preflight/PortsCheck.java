@@ -2,12 +2,12 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 
 /** Checks that a process's ports are free, unless the process is already running. */
 record PortsCheck(Findings findings) {
     /** Checks the ports of one process. {@code status} is the host:port at which it serves {@code /health}. */
-    void run(final Part part, final String status, final PortCheck ports) {
+    void run(final HostProcess part, final String status, final RequiredPorts ports) {
         final String what = part.command() + "'s ports";
         if (Health.of(status).code() != 0) {
             findings.ok(what, "already running");

@@ -5,10 +5,11 @@ import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.backup.BackupCheck;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
-import io.unidatum.exchange.cli.running.PortCheck;
+import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
@@ -17,7 +18,6 @@ import io.unidatum.exchange.cli.settings.GateSecretSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.NodeKeySettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
@@ -144,7 +144,7 @@ public final class PreflightCommand extends ClusterCommand
 
     @Override
     public Integer call() {
-        final Set<Part> parts = Part.of(processes);
+        final Set<HostProcess> parts = HostProcess.of(processes);
         LogConfigurator.level("error");
         final Findings findings = new Findings(out());
         settings(parts, findings);
@@ -162,26 +162,26 @@ public final class PreflightCommand extends ClusterCommand
         return findings.failures() == 0 ? 0 : 1;
     }
 
-    private void settings(final Set<Part> parts, final Findings findings) {
+    private void settings(final Set<HostProcess> parts, final Findings findings) {
         source.warnings().forEach(warning -> findings.warn("settings", warning));
         final Map<String, String> options =
                 SettingCheck.options(spec.commandLine().getParseResult());
-        for (final Part part : parts) {
+        for (final HostProcess part : parts) {
             new SettingCheck(source)
                     .problem(spec.root().subcommands().get(part.command()), options)
                     .ifPresent(problem -> findings.fail("settings", part.command() + " would not start: " + problem));
         }
     }
 
-    private void machine(final Set<Part> parts, final Findings findings) {
+    private void machine(final Set<HostProcess> parts, final Findings findings) {
         final MachineCheck machine = new MachineCheck(parts, findings);
         machine.address(
                 network.bindHost,
-                parts.contains(Part.NODE) ? member() : cluster.members().get(0));
+                parts.contains(HostProcess.NODE) ? member() : cluster.members().get(0));
         machine.memory("server".equals(System.getenv("JVM_PROFILE")), network.aeronFolder(data));
         machine.files();
         machine.clock();
-        new DiskCheck(data.dataDir(), findings).run(parts.contains(Part.NODE), node.get().fileSyncLevel);
+        new DiskCheck(data.dataDir(), findings).run(parts.contains(HostProcess.NODE), node.get().fileSyncLevel);
     }
 
     private MemberEndpoints member() {
@@ -192,15 +192,15 @@ public final class PreflightCommand extends ClusterCommand
         return cluster.members().get(node.get().memberId);
     }
 
-    private void ports(final Set<Part> parts, final Findings findings) {
+    private void ports(final Set<HostProcess> parts, final Findings findings) {
         final PortsCheck check = new PortsCheck(findings);
         final String host = network.bindHost;
         final String at = network.connectHost() + ":";
-        if (parts.contains(Part.NODE)) {
-            check.run(Part.NODE, member().status(), new PortCheck().member(member()));
+        if (parts.contains(HostProcess.NODE)) {
+            check.run(HostProcess.NODE, member().status(), new RequiredPorts().member(member()));
         }
-        if (parts.contains(Part.GATEWAY)) {
-            final PortCheck ports = new PortCheck()
+        if (parts.contains(HostProcess.GATEWAY)) {
+            final RequiredPorts ports = new RequiredPorts()
                     .tcp(host, gateway.ctx.restPort, "REST_PORT")
                     .tcp(host, gateway.ctx.webSocketPort, "WS_PORT");
             if (binary.get().port != 0) {
@@ -212,81 +212,81 @@ public final class PreflightCommand extends ClusterCommand
             if (tls.files(data).isPresent()) {
                 ports.tcp(host, tls.statusPort, "GATEWAY_STATUS_PORT");
             }
-            check.run(Part.GATEWAY, at + tls.healthPort(gateway), ports);
+            check.run(HostProcess.GATEWAY, at + tls.healthPort(gateway), ports);
         }
-        if (parts.contains(Part.MARKET_DATA)) {
+        if (parts.contains(HostProcess.MARKET_DATA)) {
             check.run(
-                    Part.MARKET_DATA,
+                    HostProcess.MARKET_DATA,
                     at + marketData.get().statusPort,
-                    new PortCheck()
+                    new RequiredPorts()
                             .udp(host, marketData.get().feedPort, "MARKET_DATA_PORT")
                             .tcp(host, marketData.get().statusPort, "MARKET_DATA_STATUS_PORT"));
         }
-        if (parts.contains(Part.LEDGER)) {
+        if (parts.contains(HostProcess.LEDGER)) {
             check.run(
-                    Part.LEDGER,
+                    HostProcess.LEDGER,
                     at + ledger.adapter.statusPort,
-                    new PortCheck().tcp(host, ledger.adapter.statusPort, "LEDGER_STATUS_PORT"));
+                    new RequiredPorts().tcp(host, ledger.adapter.statusPort, "LEDGER_STATUS_PORT"));
         }
-        if (parts.contains(Part.ACCOUNTS)) {
+        if (parts.contains(HostProcess.ACCOUNTS)) {
             check.run(
-                    Part.ACCOUNTS,
+                    HostProcess.ACCOUNTS,
                     at + accounts.get().port,
-                    new PortCheck().tcp(host, accounts.get().port, "ACCOUNTS_PORT"));
+                    new RequiredPorts().tcp(host, accounts.get().port, "ACCOUNTS_PORT"));
         }
-        if (parts.contains(Part.VAULT)) {
-            check.run(Part.VAULT, at + vault.get().port, new PortCheck().tcp(host, vault.get().port, "VAULT_PORT"));
+        if (parts.contains(HostProcess.VAULT)) {
+            check.run(HostProcess.VAULT, at + vault.get().port, new RequiredPorts().tcp(host, vault.get().port, "VAULT_PORT"));
         }
-        if (parts.contains(Part.GATE)) {
+        if (parts.contains(HostProcess.GATE)) {
             check.run(
-                    Part.GATE,
+                    HostProcess.GATE,
                     at + gate.get().statusPort,
-                    new PortCheck()
+                    new RequiredPorts()
                             .tcp(host, gate.get().port, "DECOIN_GATE_PORT")
                             .tcp(host, gate.get().statusPort, "DECOIN_GATE_STATUS_PORT"));
         }
-        if (parts.contains(Part.DESK)) {
+        if (parts.contains(HostProcess.DESK)) {
             check.run(
-                    Part.DESK,
-                    NetworkSettings.connectHost(desk.host) + ":" + desk.port,
-                    new PortCheck().tcp(desk.host, desk.port, "DESK_PORT"));
+                    HostProcess.DESK,
+                    BindSettings.connectHost(desk.host) + ":" + desk.port,
+                    new RequiredPorts().tcp(desk.host, desk.port, "DESK_PORT"));
         }
-        if (parts.contains(Part.BACKUPS)) {
+        if (parts.contains(HostProcess.BACKUPS)) {
             check.run(
-                    Part.BACKUPS,
+                    HostProcess.BACKUPS,
                     at + backup.statusPort,
-                    new PortCheck().tcp(host, backup.statusPort, "BACKUP_STATUS_PORT"));
+                    new RequiredPorts().tcp(host, backup.statusPort, "BACKUP_STATUS_PORT"));
         }
     }
 
-    private void secrets(final Set<Part> parts, final Findings findings) {
+    private void secrets(final Set<HostProcess> parts, final Findings findings) {
         final SecretsCheck check = new SecretsCheck(findings);
-        if (parts.contains(Part.NODE)) {
+        if (parts.contains(HostProcess.NODE)) {
             check.key(data.resolve(nodeKey.keyFile), "NODE_KEY_FILE");
         }
-        if (parts.contains(Part.GATEWAY)) {
+        if (parts.contains(HostProcess.GATEWAY)) {
             check.key(data.resolve(gateway.ctx.keyFile), "GATEWAY_KEY_FILE");
             if (apiKeys.masterSecret == null) {
                 check.text(data.resolve(apiKeys.masterSecretFile), "API_MASTER_SECRET_FILE");
             }
         }
-        if (parts.contains(Part.LEDGER)) {
+        if (parts.contains(HostProcess.LEDGER)) {
             check.key(data.resolve(ledger.adapter.adapterKeyFile), "ADAPTER_KEY_FILE");
             if (decoin.isOn()) {
                 check.text(data.resolve(ledger.custodySeedFile), "CUSTODY_SEED_FILE");
             }
         }
-        if (parts.contains(Part.VAULT)) {
+        if (parts.contains(HostProcess.VAULT)) {
             check.text(data.resolve(vault.get().seedFile), "VAULT_SEED_FILE");
         }
-        if ((parts.contains(Part.VAULT) || parts.contains(Part.LEDGER) && ledger.custody.vaultUrl != null)
+        if ((parts.contains(HostProcess.VAULT) || parts.contains(HostProcess.LEDGER) && ledger.custody.vaultUrl != null)
                 && vaultSecret.secret == null) {
             check.text(data.resolve(vaultSecret.secretFile), "VAULT_SECRET_FILE");
         }
-        if (parts.contains(Part.ACCOUNTS)) {
+        if (parts.contains(HostProcess.ACCOUNTS)) {
             check.key(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
         }
-        if ((parts.contains(Part.GATE) || parts.contains(Part.LEDGER) && ledger.settlement.gateUrl != null)
+        if ((parts.contains(HostProcess.GATE) || parts.contains(HostProcess.LEDGER) && ledger.settlement.gateUrl != null)
                 && gateSecret.secret == null) {
             check.text(data.resolve(gateSecret.secretFile), "DECOIN_GATE_SECRET_FILE");
         }
@@ -300,20 +300,20 @@ public final class PreflightCommand extends ClusterCommand
             check.expect(Path.of(postgres.rootCertFile(data)));
         }
         final Path folder = data.dataDir().resolve("secrets");
-        if (parts.contains(Part.GATEWAY)) {
+        if (parts.contains(HostProcess.GATEWAY)) {
             // These files are optional: the previous master secret, which API keys may still use, and the password of
             // the gateway's own database role.
             check.expect(folder.resolve("api-master-old.secret"));
             check.expect(folder.resolve("gateway.password"));
             check.expect(folder.resolve("webhooks.secret"));
         }
-        if (parts.contains(Part.BACKUPS)) {
+        if (parts.contains(HostProcess.BACKUPS)) {
             // Without its key, no backup can be restored.
             check.expect(folder.resolve("backup.key"));
             check.expect(folder.resolve("backup.password"));
         }
         final TlsFiles files = tls.files(data);
-        if (parts.contains(Part.GATEWAY) && files.isPresent()) {
+        if (parts.contains(HostProcess.GATEWAY) && files.isPresent()) {
             final Path certificate = Path.of(files.certFile());
             final Path key = Path.of(files.keyFile());
             check.expect(certificate);
@@ -323,18 +323,18 @@ public final class PreflightCommand extends ClusterCommand
         check.others(folder);
     }
 
-    private void servers(final Set<Part> parts, final Findings findings) {
+    private void servers(final Set<HostProcess> parts, final Findings findings) {
         if (usesPostgres(parts)) {
-            new PostgresCheck(findings, parts.contains(Part.LEDGER) || parts.contains(Part.ACCOUNTS))
+            new PostgresCheck(findings, parts.contains(HostProcess.LEDGER) || parts.contains(HostProcess.ACCOUNTS))
                     .run(postgres.connections(data, "preflight"), postgres.server.host);
         }
-        if (parts.contains(Part.BACKUPS)) {
+        if (parts.contains(HostProcess.BACKUPS)) {
             backups(findings);
         }
         if (usesRedis(parts)) {
             new RedisCheck(findings).run(redis.address(data));
         }
-        if (parts.contains(Part.LEDGER)) {
+        if (parts.contains(HostProcess.LEDGER)) {
             if (decoin.isOn()) {
                 new DecoinCheck(findings).run(decoin.nodeUrl);
             }
@@ -343,7 +343,7 @@ public final class PreflightCommand extends ClusterCommand
         final NeighboursCheck neighbours = new NeighboursCheck(findings);
         neighbours.run(
                 "nodes", cluster.members().stream().map(MemberEndpoints::status).toList());
-        if (parts.contains(Part.GATEWAY)) {
+        if (parts.contains(HostProcess.GATEWAY)) {
             neighbours.run("market data", gateway.marketDataStatus.all());
             neighbours.run("ledger", gateway.ledgerStatus.all());
         }
@@ -389,8 +389,8 @@ public final class PreflightCommand extends ClusterCommand
     }
 
     /** Reports development settings that are unsafe with real funds. */
-    private void rules(final Set<Part> parts, final Findings findings) {
-        if (parts.contains(Part.GATEWAY)) {
+    private void rules(final Set<HostProcess> parts, final Findings findings) {
+        if (parts.contains(HostProcess.GATEWAY)) {
             if (gateway.ctx.testAccounts) {
                 findings.fail("ENABLE_TEST_ACCOUNTS", "anybody can trade without a key: set it to false");
             }
@@ -398,19 +398,19 @@ public final class PreflightCommand extends ClusterCommand
                 findings.warn("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
             }
         }
-        if (parts.contains(Part.LEDGER) && ledger.settlement.developmentFunding) {
+        if (parts.contains(HostProcess.LEDGER) && ledger.settlement.developmentFunding) {
             findings.fail("DECOIN_DEVELOPMENT_FUNDING", "unbacked DEC would be minted: set it to false");
         }
     }
 
-    private static boolean usesPostgres(final Set<Part> parts) {
-        return parts.contains(Part.GATEWAY)
-                || parts.contains(Part.LEDGER)
-                || parts.contains(Part.ACCOUNTS)
-                || parts.contains(Part.BACKUPS);
+    private static boolean usesPostgres(final Set<HostProcess> parts) {
+        return parts.contains(HostProcess.GATEWAY)
+                || parts.contains(HostProcess.LEDGER)
+                || parts.contains(HostProcess.ACCOUNTS)
+                || parts.contains(HostProcess.BACKUPS);
     }
 
-    private static boolean usesRedis(final Set<Part> parts) {
-        return parts.contains(Part.GATEWAY) || parts.contains(Part.MARKET_DATA);
+    private static boolean usesRedis(final Set<HostProcess> parts) {
+        return parts.contains(HostProcess.GATEWAY) || parts.contains(HostProcess.MARKET_DATA);
     }
 }

@@ -20,7 +20,7 @@ final class NodeRotation {
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final NodeClient client;
+    private final StateQueryClient client;
     private final Deque<MemberEndpoints> nodes;
     private final Duration timeout;
     private long minSequence;
@@ -32,7 +32,7 @@ final class NodeRotation {
      * @param timeout the maximum time to wait for each page.
      */
     NodeRotation(
-            final NodeClient client,
+            final StateQueryClient client,
             final Collection<MemberEndpoints> nodes,
             final long minSequence,
             final Duration timeout) {

@@ -40,7 +40,7 @@ public final class StateSource {
     private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(10);
 
     private final List<MemberEndpoints> members;
-    private final NodeClient client;
+    private final StateQueryClient client;
     private final LongSupplier sessionSequence;
     private final ViewLoader archives;
     private final LiveView liveView;
@@ -60,7 +60,7 @@ public final class StateSource {
             final LongSupplier sessionSequence,
             final LiveView liveView) {
         this.members = members;
-        this.client = new NodeClient(key);
+        this.client = new StateQueryClient(key);
         this.sessionSequence = sessionSequence;
         this.archives = new ViewLoader(members, replayHost);
         this.liveView = liveView;

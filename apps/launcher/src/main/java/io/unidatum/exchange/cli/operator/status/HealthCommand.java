@@ -4,12 +4,12 @@ import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;
+import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
-import io.unidatum.exchange.cli.settings.NetworkSettings;
 import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.marketdata.MarketDataContext;
@@ -29,7 +29,7 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
     private static final Pattern COPY = Pattern.compile("(.*[^-0-9])-([0-9])");
 
     @Mixin
-    private NetworkSettings network;
+    private BindSettings network;
 
     @Mixin
     private GatewaySettings gateway;

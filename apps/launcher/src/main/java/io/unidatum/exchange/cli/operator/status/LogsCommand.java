@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.running.DataFolder;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ public final class LogsCommand extends DataCommand {
     public Integer call() throws IOException, InterruptedException {
         final PrintWriter out = out();
         final List<LogTail> tails = new ArrayList<>();
-        final List<Path> files = files(new DataFolder(data.dataDir()));
+        final List<Path> files = files(new LocalDataFolder(data.dataDir()));
         for (final Path file : files) {
             final String name = file.getFileName().toString().replaceFirst("\\.log$", "");
             tails.add(new LogTail(file, files.size() > 1 ? name + " | " : ""));
@@ -61,7 +61,7 @@ public final class LogsCommand extends DataCommand {
         return 0;
     }
 
-    private List<Path> files(final DataFolder folder) throws IOException {
+    private List<Path> files(final LocalDataFolder folder) throws IOException {
         if (!Files.isDirectory(folder.logs())) {
             throw new UserError(
                     "there are no logs in " + folder.logs() + ": start the exchange with 'exchange run' first");

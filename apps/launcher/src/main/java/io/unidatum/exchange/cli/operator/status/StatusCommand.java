@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.accounts.AccountsContext;
-import io.unidatum.exchange.cli.running.DataFolder;
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.ProcessNames;
@@ -73,7 +73,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     @Override
     public Integer call() {
         final PrintWriter out = out();
-        final DataFolder folder = new DataFolder(data.dataDir());
+        final LocalDataFolder folder = new LocalDataFolder(data.dataDir());
         final Map<String, ProcessIdentity> living =
                 PidFile.read(folder.pidFile()).liveProcesses();
         if (living.isEmpty()) {
@@ -106,7 +106,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return overall.equals("healthy") ? 0 : 1;
     }
 
-    private int elsewhere(final PrintWriter out, final DataFolder folder) {
+    private int elsewhere(final PrintWriter out, final LocalDataFolder folder) {
         final StatusLines lines = new StatusLines();
         cluster.members().forEach(member -> lines.add("node-" + member.memberId(), member.status()));
         lines.addAll(ProcessNames.GATEWAY, gatewayStatus.all());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class StandardExchangeTest {
     @Test
     void shouldHaveStepsWhoseProductIsAWholeNumberOfQuoteUnits() {
-        for (final InstrumentTerms terms : StandardExchange.instruments()) {
+        for (final InstrumentDefinition terms : StandardExchange.instruments()) {
             assertThat(BigInteger.valueOf(terms.tickSize())
                             .multiply(BigInteger.valueOf(terms.lotSize()))
                             .mod(BigInteger.valueOf(Decimal8.ONE)))

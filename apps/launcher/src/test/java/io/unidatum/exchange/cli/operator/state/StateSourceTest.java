@@ -68,7 +68,7 @@ class StateSourceTest {
     void shouldServeReferenceDataButNoAccountsWithoutAnOperatorsKey() {
         for (final Optional<Ed25519Key> key :
                 List.of(Optional.<Ed25519Key>empty(), Optional.of(cluster.gatewayKey()))) {
-            final NodeClient client = new NodeClient(() -> key);
+            final StateQueryClient client = new StateQueryClient(() -> key);
             final NodeRotation nodes = new NodeRotation(client, List.of(node), 0, Duration.ofMinutes(1));
 
             assertThat(nodes.query(StateQuery.REFERENCE_DATA)).isPresent();
@@ -90,7 +90,7 @@ class StateSourceTest {
     @Test
     void shouldNotReturnStateFromBeforeTheCallersLastChange() {
         final NodeRotation nodes =
-                new NodeRotation(new NodeClient(Optional::empty), List.of(node), Long.MAX_VALUE, Duration.ZERO);
+                new NodeRotation(new StateQueryClient(Optional::empty), List.of(node), Long.MAX_VALUE, Duration.ZERO);
 
         assertThatThrownBy(() -> nodes.query(StateQuery.REFERENCE_DATA))
                 .isInstanceOf(UserError.class)

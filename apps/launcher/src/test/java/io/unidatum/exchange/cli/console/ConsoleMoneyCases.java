@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import static io.unidatum.exchange.cli.console.DeskExchange.ONE;
+import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
 import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Tests actions that move money, with and without a second operator's approval. */
-abstract class DeskMoneyCases extends DeskCases {
+abstract class ConsoleMoneyCases extends ConsoleCases {
     @Test
     void shouldMoveMoneyAboveASumByTwoPersons() {
         visit("customer/1004");

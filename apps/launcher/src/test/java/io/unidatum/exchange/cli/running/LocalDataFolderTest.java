@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DataFolderTest {
+class LocalDataFolderTest {
     @TempDir
     private Path temporary;
 
@@ -17,7 +17,7 @@ class DataFolderTest {
     void shouldSayWhichSettingToChangeWhenTheFolderCannotBeWritten() throws Exception {
         final Path file = Files.createFile(temporary.resolve("file"));
 
-        assertThatThrownBy(() -> new DataFolder(file.resolve("data")).create())
+        assertThatThrownBy(() -> new LocalDataFolder(file.resolve("data")).create())
                 .isInstanceOf(UserError.class)
                 .hasMessage("DATA_DIR=" + file.resolve("data") + " cannot be written: set DATA_DIR to another folder");
     }
@@ -26,14 +26,14 @@ class DataFolderTest {
     void shouldNotMoveIntoAFolderWithOtherThingsInIt() throws Exception {
         Files.createFile(temporary.resolve("thesis.txt"));
 
-        assertThatThrownBy(() -> new DataFolder(temporary).create())
+        assertThatThrownBy(() -> new LocalDataFolder(temporary).create())
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("holds other files");
     }
 
     @Test
     void shouldBeLockedByOneAtATime() throws Exception {
-        final DataFolder folder = new DataFolder(temporary.resolve("data"));
+        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         final var lock = folder.lock();
 
@@ -48,13 +48,13 @@ class DataFolderTest {
     @Test
     void shouldEraseOnlyWhatIsMarkedAsAnExchanges() throws Exception {
         final Path kept = Files.createFile(temporary.resolve("kept"));
-        final DataFolder folder = new DataFolder(temporary.resolve("data"));
+        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         Files.writeString(folder.logs().resolve("node-0.log"), "x");
         Files.createSymbolicLink(folder.logs().resolve("link"), kept);
         folder.create();
 
-        assertThatThrownBy(() -> new DataFolder(temporary).erase()).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> new LocalDataFolder(temporary).erase()).isInstanceOf(UserError.class);
         folder.erase();
 
         assertThat(folder.root()).doesNotExist();

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Settings for a process's bind address, advertised address and idle strategy. Read-only after parsing. */
-public final class NetworkSettings extends SettingGroup {
+public final class BindSettings extends SettingGroup {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
     @Setting(name = "BIND_HOST", label = "HOST", form = TextForm.HOST, text = "Address to listen on")

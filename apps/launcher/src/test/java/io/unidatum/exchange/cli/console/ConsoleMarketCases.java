@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Tests listing, halting and opening markets. */
-abstract class DeskMarketCases extends DeskCases {
+abstract class ConsoleMarketCases extends ConsoleCases {
     @Test
     void shouldHaltAMarketFromTheKeyboardAndOpenItByAnAuction() {
         visit("markets");

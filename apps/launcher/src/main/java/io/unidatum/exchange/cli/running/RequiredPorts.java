@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks before a start that all ports are free, and names the setting of one that is not. */
-public final class PortCheck {
+public final class RequiredPorts {
     private final List<RequiredPort> needs = new ArrayList<>();
 
     private record RequiredPort(String host, int port, boolean udp, String setting) {}
 
-    public PortCheck tcp(final String host, final int port, final String setting) {
+    public RequiredPorts tcp(final String host, final int port, final String setting) {
         needs.add(new RequiredPort(host, port, false, setting));
         return this;
     }
 
-    public PortCheck udp(final String host, final int port, final String setting) {
+    public RequiredPorts udp(final String host, final int port, final String setting) {
         needs.add(new RequiredPort(host, port, true, setting));
         return this;
     }
 
     /** Adds the ports of a cluster member. */
-    public PortCheck member(final MemberEndpoints member) {
+    public RequiredPorts member(final MemberEndpoints member) {
         for (int port = member.firstPort(); port < member.statusPort(); port++) {
             udp(member.host(), port, "CLUSTER_BASE_PORT");
         }
@@ -53,7 +53,7 @@ public final class PortCheck {
                         + ": change one of them");
             }
         }
-        needs.forEach(PortCheck::bind);
+        needs.forEach(RequiredPorts::bind);
     }
 
     /**

@@ -8,13 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Maps asset names to amounts, in units of 10<sup>-8</sup>. */
-public record Amounts(Map<String, Long> units) {
+public record AssetAmounts(Map<String, Long> units) {
     /** The empty set of amounts. */
-    public static final Amounts NONE = new Amounts(Map.of());
+    public static final AssetAmounts NONE = new AssetAmounts(Map.of());
 
     private static final Pattern AMOUNT = Pattern.compile("([A-Z0-9]{1,8})=([0-9.]{1,20})");
 
-    public Amounts {
+    public AssetAmounts {
         units = Map.copyOf(units);
     }
 
@@ -24,7 +24,7 @@ public record Amounts(Map<String, Long> units) {
      * @param text a list such as {@code USD=1000,BTC=0.05}, or {@code none}.
      * @throws IllegalArgumentException if it is malformed.
      */
-    public static Amounts of(final String text) {
+    public static AssetAmounts of(final String text) {
         if (text.equals("none")) {
             return NONE;
         }
@@ -40,7 +40,7 @@ public record Amounts(Map<String, Long> units) {
                 throw new IllegalArgumentException(ex);
             }
         }
-        return new Amounts(units);
+        return new AssetAmounts(units);
     }
 
     @Override

@@ -9,4 +9,4 @@ package io.unidatum.exchange.cli.operator.admin;
  * @param by the author of the decision; empty if there is none yet.
  * @param about the amount and address, or the reason that was given.
  */
-public record Check(String what, String which, String state, String by, String about) {}
+public record ScreeningStatus(String what, String which, String state, String by, String about) {}

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param invited the creation time of the last accepted invitation in epoch milliseconds; that invitation and all older
  *     ones are invalid.
  */
-record Person(String name, Set<Role> roles, String password, String secret, long invited) {
+record ConsoleUser(String name, Set<Role> roles, String password, String secret, long invited) {
     /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
     private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
 
@@ -34,8 +34,8 @@ record Person(String name, Set<Role> roles, String password, String secret, long
     }
 
     /** Returns a record with no roles. It is kept so that earlier invitations for this name stay invalid. */
-    static Person dismissed(final String name, final long now) {
-        return new Person(name, Set.of(), null, null, now);
+    static ConsoleUser dismissed(final String name, final long now) {
+        return new ConsoleUser(name, Set.of(), null, null, now);
     }
 
     @Override

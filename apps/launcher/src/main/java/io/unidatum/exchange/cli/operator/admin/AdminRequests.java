@@ -11,14 +11,14 @@ import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
 /** Builds the commands that several actions share or that are non-trivial to encode. */
-final class Requests {
-    private Requests() {}
+final class AdminRequests {
+    private AdminRequests() {}
 
-    static Request createAsset(final int assetId, final String name) {
+    static AdminRequest createAsset(final int assetId, final String name) {
         return commands -> commands.createAsset().assetId(assetId).name(name);
     }
 
-    static Request createInstrument(final InstrumentTerms terms) {
+    static AdminRequest createInstrument(final InstrumentDefinition terms) {
         return commands -> commands.createInstrument()
                 .instrumentId(terms.instrumentId())
                 .symbol(terms.symbol())
@@ -30,11 +30,11 @@ final class Requests {
                 .protectionBand(terms.protectionBand());
     }
 
-    static Request createAccount(final long account, final int feeTier) {
+    static AdminRequest createAccount(final long account, final int feeTier) {
         return commands -> commands.account(account).createAccount().feeTier((short) feeTier);
     }
 
-    static Request setApiKey(final ApiKeyView key) {
+    static AdminRequest setApiKey(final ApiKeyView key) {
         return commands -> {
             final SetApiKeyEncoder command = commands.account(key.account()).setApiKey();
             command.apiKeyId(key.apiKeyId())
@@ -50,7 +50,7 @@ final class Requests {
         };
     }
 
-    static Request setPrincipal(final byte[] publicKey, final Role role, final boolean enabled) {
+    static AdminRequest setPrincipal(final byte[] publicKey, final Role role, final boolean enabled) {
         return commands -> {
             final SetPrincipalEncoder command = commands.setPrincipal();
             Hash256.put(command.publicKey(), publicKey);
@@ -58,11 +58,11 @@ final class Requests {
         };
     }
 
-    static Request deposit(final long account, final int assetId, final long amount, final byte[] depositId) {
+    static AdminRequest deposit(final long account, final int assetId, final long amount, final byte[] depositId) {
         return AdapterCommands.deposit(account, assetId, amount, depositId, 0)::encode;
     }
 
-    static Request adjust(final long account, final int assetId, final long amount, final String reason) {
+    static AdminRequest adjust(final long account, final int assetId, final long amount, final String reason) {
         return commands -> commands.account(account)
                 .adjustBalance()
                 .assetId(assetId)
@@ -70,7 +70,7 @@ final class Requests {
                 .reason(reason);
     }
 
-    static Request raiseIds(final LastIds last) {
+    static AdminRequest raiseIds(final LastIds last) {
         return commands -> commands.raiseIds()
                 .lastOrderId(last.order())
                 .lastTradeId(last.trade())
@@ -78,22 +78,22 @@ final class Requests {
     }
 
     /** Builds a command that changes the capacity limits. A value of 0 leaves that limit unchanged. */
-    static Request setCapacity(final Capacity limits, final String reason) {
+    static AdminRequest setCapacity(final Capacity limits, final String reason) {
         return commands -> limits.encode(commands.setCapacity().reason(reason).limits());
     }
 
-    static Request setEncodingVersion(final int version) {
+    static AdminRequest setEncodingVersion(final int version) {
         return commands -> commands.setEncodingVersion().encodingVersion(version);
     }
 
-    static Request setConsumer(final String consumer, final boolean enabled, final String reason) {
+    static AdminRequest setConsumer(final String consumer, final boolean enabled, final String reason) {
         return commands -> commands.setConsumer()
                 .consumer(consumer)
                 .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
                 .reason(reason);
     }
 
-    static Request setRetention(final long marginNs, final int scarceMembers, final String reason) {
+    static AdminRequest setRetention(final long marginNs, final int scarceMembers, final String reason) {
         return commands -> commands.setRetention()
                 .marginNs(marginNs)
                 .scarceMembers((short) scarceMembers)

@@ -18,31 +18,31 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
-class DeskPageTest {
+class ConsolePageTest {
     @BeforeAll
     static void start(@TempDir final Path folder) throws IOException {
-        DeskCases.folder = folder;
-        DeskCases.browser = Browser.launch().size(1300, 900);
-        DeskCases.exchange = new DeskExchange(folder, 6);
+        ConsoleCases.folder = folder;
+        ConsoleCases.browser = Browser.launch().size(1300, 900);
+        ConsoleCases.exchange = new ConsoleExchange(folder, 6);
     }
 
     @AfterAll
     static void stop() {
-        CloseHelper.closeAll(DeskCases.browser, DeskCases.exchange);
+        CloseHelper.closeAll(ConsoleCases.browser, ConsoleCases.exchange);
     }
 
     @Nested
-    class Access extends DeskAccessCases {}
+    class Access extends ConsoleAccessCases {}
 
     @Nested
-    class Markets extends DeskMarketCases {}
+    class Markets extends ConsoleMarketCases {}
 
     @Nested
-    class Customers extends DeskCustomerCases {}
+    class Customers extends ConsoleCustomerCases {}
 
     @Nested
-    class Money extends DeskMoneyCases {}
+    class Money extends ConsoleMoneyCases {}
 
     @Nested
-    class Overview extends DeskOverviewCases {}
+    class Overview extends ConsoleOverviewCases {}
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Sends state queries to the nodes' status ports, and signs their challenges. Thread safe. */
-final class NodeClient {
+final class StateQueryClient {
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
     private static final BoundedHttpClient HTTP = new BoundedHttpClient(Duration.ofSeconds(4), MAX_RESPONSE_BYTES);
     private static final ObjectMapper MAPPER =
@@ -31,7 +31,7 @@ final class NodeClient {
     private final Map<Integer, String> credentials = new ConcurrentHashMap<>();
 
     /** Creates a client. The operator's key is requested only if a node demands a signature. */
-    NodeClient(final Supplier<Optional<Ed25519Key>> key) {
+    StateQueryClient(final Supplier<Optional<Ed25519Key>> key) {
         this.key = key;
     }
 

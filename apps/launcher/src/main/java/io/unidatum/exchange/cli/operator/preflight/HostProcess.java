@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A process that can run on a host, and the memory it may take with {@code JVM_PROFILE=server}. */
-enum Part {
+enum HostProcess {
     NODE("node", 4096, 2048),
     GATEWAY(ProcessNames.GATEWAY, 2304, 768),
     MARKET_DATA(ProcessNames.MARKET_DATA, 1024, 0),
@@ -26,7 +26,7 @@ enum Part {
     private final int defaultHeapMb;
     private final int otherMb;
 
-    Part(final String command, final int defaultHeapMb, final int otherMb) {
+    HostProcess(final String command, final int defaultHeapMb, final int otherMb) {
         this.command = command;
         this.defaultHeapMb = defaultHeapMb;
         this.otherMb = otherMb;
@@ -47,8 +47,8 @@ enum Part {
      *
      * @throws UserError if a name is unknown; the message lists the valid names.
      */
-    static Set<Part> of(final List<String> names) {
-        final Set<Part> parts = EnumSet.noneOf(Part.class);
+    static Set<HostProcess> of(final List<String> names) {
+        final Set<HostProcess> parts = EnumSet.noneOf(HostProcess.class);
         for (final String name : names) {
             final String plain = name.strip()
                     .toLowerCase(Locale.ROOT)
@@ -59,7 +59,7 @@ enum Part {
                     .filter(part -> part.command.equals(plain))
                     .findFirst()
                     .orElseThrow(() -> new UserError("'" + name + "' is none of the processes "
-                            + Stream.of(values()).map(Part::command).collect(Collectors.joining(", ")))));
+                            + Stream.of(values()).map(HostProcess::command).collect(Collectors.joining(", ")))));
         }
         return parts;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Holds the operators' login sessions in memory, so a restart ends all of them. Thread safe. */
-final class Sessions {
+final class LoginSessions {
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
     static final Duration MAX_AGE = Duration.ofHours(12);
 
@@ -23,7 +23,7 @@ final class Sessions {
     private final InstantSource clock;
     private long lastId;
 
-    Sessions(final InstantSource clock) {
+    LoginSessions(final InstantSource clock) {
         this.clock = clock;
     }
 

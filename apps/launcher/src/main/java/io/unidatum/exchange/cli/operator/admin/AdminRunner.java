@@ -31,7 +31,7 @@ import picocli.CommandLine.ParseResult;
  * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one source of the
  * state. Thread safe.
  */
-public final class AdminConsole implements AutoCloseable {
+public final class AdminRunner implements AutoCloseable {
     private static final String ADMIN = "admin";
 
     /**
@@ -48,7 +48,7 @@ public final class AdminConsole implements AutoCloseable {
     private final StateSource state;
 
     /** Creates the console, which connects in the background once the cluster is reachable. */
-    public AdminConsole(
+    public AdminRunner(
             final SettingSource source,
             final Ed25519Key key,
             final List<MemberEndpoints> members,
@@ -163,7 +163,7 @@ public final class AdminConsole implements AutoCloseable {
     }
 
     /** Returns the customers and deposits awaiting a screening decision, and all open withdrawals. */
-    public List<Check> checks() {
+    public List<ScreeningStatus> checks() {
         return checks.checks();
     }
 

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
-class PortCheckTest {
+class RequiredPortsTest {
     private static final String HOST = "127.0.0.1";
 
     @Test
@@ -20,7 +20,7 @@ class PortCheckTest {
             final int port = taken.getLocalPort();
 
             assertThatThrownBy(
-                            () -> new PortCheck().tcp(HOST, port, "REST_PORT").run())
+                            () -> new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
                     .isInstanceOf(UserError.class)
                     .hasMessage(
                             "port " + port + " on 127.0.0.1 is taken: stop what uses it, or set REST_PORT to another");
@@ -33,17 +33,17 @@ class PortCheckTest {
             final int port = taken.getLocalPort();
 
             assertThatThrownBy(() ->
-                            new PortCheck().udp(HOST, port, "MARKET_DATA_PORT").run())
+                            new RequiredPorts().udp(HOST, port, "MARKET_DATA_PORT").run())
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("MARKET_DATA_PORT");
-            assertThatCode(() -> new PortCheck().tcp(HOST, port, "REST_PORT").run())
+            assertThatCode(() -> new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
                     .doesNotThrowAnyException();
         }
     }
 
     @Test
     void shouldNameBothSettingsOfOnePort() {
-        assertThatThrownBy(() -> new PortCheck()
+        assertThatThrownBy(() -> new RequiredPorts()
                         .tcp(HOST, 49_152, "REST_PORT")
                         .tcp(HOST, 49_152, "WS_PORT")
                         .run())
@@ -53,7 +53,7 @@ class PortCheckTest {
 
     @Test
     void shouldSayThatAHostIsUnknown() {
-        assertThatThrownBy(() -> new PortCheck()
+        assertThatThrownBy(() -> new RequiredPorts()
                         .tcp("no-such-host.invalid", 1, "REST_PORT")
                         .run())
                 .isInstanceOf(UserError.class)

@@ -10,15 +10,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.openqa.selenium.Keys;
 
-/** Fixtures and operator actions shared by the nested classes of {@link DeskPageTest}. */
-abstract class DeskCases {
+/** Fixtures and operator actions shared by the nested classes of {@link ConsolePageTest}. */
+abstract class ConsoleCases {
     static final String PASSWORD = "correct horse battery";
     static final String MARKUP = "<img src=x onerror=alert(1)>";
     private static final Role[] ALL = Role.values();
 
     static Path folder;
     static Browser browser;
-    static DeskExchange exchange;
+    static ConsoleExchange exchange;
     static String operator;
 
     private static int logIns;

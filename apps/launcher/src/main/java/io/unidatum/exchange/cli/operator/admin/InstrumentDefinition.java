@@ -10,7 +10,7 @@ import io.unidatum.exchange.protocol.Decimal8;
  * @param maxOrderQuantity the maximum quantity of one order, in units of 10<sup>-8</sup>.
  * @param protectionBand the maximum distance of a market order's fills from the best price, in parts per million.
  */
-record InstrumentTerms(
+record InstrumentDefinition(
         long instrumentId,
         String symbol,
         int baseAsset,
@@ -20,7 +20,7 @@ record InstrumentTerms(
         long maxOrderQuantity,
         int protectionBand) {
 
-    static InstrumentTerms of(
+    static InstrumentDefinition of(
             final long instrumentId,
             final String symbol,
             final int baseAsset,
@@ -29,7 +29,7 @@ record InstrumentTerms(
             final String lotSize,
             final String maxOrderQuantity,
             final int protectionBand) {
-        return new InstrumentTerms(
+        return new InstrumentDefinition(
                 instrumentId,
                 symbol,
                 baseAsset,

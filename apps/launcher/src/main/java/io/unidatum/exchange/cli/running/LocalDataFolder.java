@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param root the absolute path of the folder.
  */
-public record DataFolder(Path root) {
+public record LocalDataFolder(Path root) {
     private static final String MARKER = ".exchange-data";
 
     /** The folder of the processes' logs. */

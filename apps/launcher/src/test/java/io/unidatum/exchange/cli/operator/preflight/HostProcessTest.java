@@ -7,16 +7,16 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PartTest {
+class HostProcessTest {
     @Test
     void shouldTakeNamesAsPeopleTypeThem() {
-        assertThat(Part.of(List.of("node", " Market_Data ", "exchange@ledger", "exchange@gateway.service")))
-                .containsExactly(Part.NODE, Part.GATEWAY, Part.MARKET_DATA, Part.LEDGER);
+        assertThat(HostProcess.of(List.of("node", " Market_Data ", "exchange@ledger", "exchange@gateway.service")))
+                .containsExactly(HostProcess.NODE, HostProcess.GATEWAY, HostProcess.MARKET_DATA, HostProcess.LEDGER);
     }
 
     @Test
     void shouldListTheProcessesWhenANameIsNone() {
-        assertThatThrownBy(() -> Part.of(List.of("nodes")))
+        assertThatThrownBy(() -> HostProcess.of(List.of("nodes")))
                 .isInstanceOf(UserError.class)
                 .hasMessage("'nodes' is none of the processes node, gateway, market-data, ledger, accounts, vault, "
                         + "decoin-gate, desk, backups");

@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
-class RequestsTest {
+class AdminRequestsTest {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
@@ -22,7 +22,7 @@ class RequestsTest {
         id[0] = 7;
         id[31] = 9;
 
-        final int length = Requests.deposit(1001, 2, 500, id).encode(buffer, 1, 2, 3);
+        final int length = AdminRequests.deposit(1001, 2, 500, id).encode(buffer, 1, 2, 3);
 
         final DepositDecoder command = new DepositDecoder().wrapAndApplyHeader(buffer, 0, header);
         assertThat(length).isEqualTo(MessageHeaderDecoder.ENCODED_LENGTH + DepositDecoder.BLOCK_LENGTH);
@@ -38,7 +38,7 @@ class RequestsTest {
 
     @Test
     void shouldEncodeAnInstrument() {
-        Requests.createInstrument(InstrumentTerms.of(1, "DEC/USD", 1, 2, "0.0001", "0.0001", "10", 100_000))
+        AdminRequests.createInstrument(InstrumentDefinition.of(1, "DEC/USD", 1, 2, "0.0001", "0.0001", "10", 100_000))
                 .encode(buffer, 1, 2, 3);
 
         final CreateInstrumentDecoder command = new CreateInstrumentDecoder().wrapAndApplyHeader(buffer, 0, header);
@@ -51,7 +51,7 @@ class RequestsTest {
 
     @Test
     void shouldEncodeKeysAndRoles() {
-        Requests.setApiKey(new ApiKeyView(42, 1001, 3, true, false, true, true, 99, "10.0.0.1"))
+        AdminRequests.setApiKey(new ApiKeyView(42, 1001, 3, true, false, true, true, 99, "10.0.0.1"))
                 .encode(buffer, 1, 2, 3);
         final SetApiKeyDecoder apiKey = new SetApiKeyDecoder().wrapAndApplyHeader(buffer, 0, header);
         assertThat(apiKey.apiKeyId()).isEqualTo(42);
@@ -62,7 +62,7 @@ class RequestsTest {
         assertThat(apiKey.expireTime()).isEqualTo(99);
         assertThat(apiKey.networks()).isEqualTo("10.0.0.1");
 
-        Requests.setPrincipal(new byte[32], Role.ADAPTER, true).encode(buffer, 1, 2, 3);
+        AdminRequests.setPrincipal(new byte[32], Role.ADAPTER, true).encode(buffer, 1, 2, 3);
         assertThat(new SetPrincipalDecoder()
                         .wrapAndApplyHeader(buffer, 0, header)
                         .role())

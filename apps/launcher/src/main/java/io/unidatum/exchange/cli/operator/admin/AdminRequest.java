@@ -5,7 +5,7 @@ import org.agrona.MutableDirectBuffer;
 
 /** A cluster command that has not yet been given a request id and an expiry time. */
 @FunctionalInterface
-interface Request {
+interface AdminRequest {
     /** Encodes the command. The encoder already has the request id and expiry time. */
     void encode(CommandEncoder commands);
 

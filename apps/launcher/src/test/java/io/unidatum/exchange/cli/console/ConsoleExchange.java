@@ -30,7 +30,7 @@ import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
 /** Runs a node, a ledger and the operators' page, with a fake Prometheus whose alerts the test sets. */
-final class DeskExchange implements AutoCloseable {
+final class ConsoleExchange implements AutoCloseable {
     static final long ONE = 100_000_000L;
 
     private final String database = TestPostgres.shared().createLastingDatabase();
@@ -41,7 +41,7 @@ final class DeskExchange implements AutoCloseable {
     private final OperatorConsole desk;
     private volatile List<String> alerts = List.of();
 
-    DeskExchange(final Path folder, final int accounts) throws IOException {
+    ConsoleExchange(final Path folder, final int accounts) throws IOException {
         Flyway.configure()
                 .dataSource(url, TestPostgres.USER, "")
                 .schemas("people")

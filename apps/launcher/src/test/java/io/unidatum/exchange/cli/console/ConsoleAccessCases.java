@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Tests operators' enrolment, login and access rights. */
-abstract class DeskAccessCases extends DeskCases {
+abstract class ConsoleAccessCases extends ConsoleCases {
     @Test
     void shouldLetTheInvitedInAndAskForPasswordAndCodeAfterwards() {
         final String token = exchange.invite("ivy");

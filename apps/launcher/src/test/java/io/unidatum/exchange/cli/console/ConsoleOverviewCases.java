@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Tests alerts, metrics, and the rules common to all forms and views. */
-abstract class DeskOverviewCases extends DeskCases {
+abstract class ConsoleOverviewCases extends ConsoleCases {
     @Test
     void shouldLeadFromAnAlertToItsRunbookAndItsCommand() {
         exchange.fire(Map.of("OrdersRefused", "A gateway refuses orders", "NodeDown", "Node 2 is away"));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Takes the documentation's pictures of a running exchange; {@code make -f Makefile.exchange pictures} runs it. */
 @EnabledIfSystemProperty(named = "desk.link", matches = "http.+")
-class DeskPagePicture {
+class ConsolePagePicture {
     @Test
     void shouldShowARunningExchange() throws IOException {
         final String link = System.getProperty("desk.link");

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import static io.unidatum.exchange.cli.console.DeskExchange.ONE;
+import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
 import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.node.TestCommands.limitOrder;
 import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Tests customer search and account management. */
-abstract class DeskCustomerCases extends DeskCases {
+abstract class ConsoleCustomerCases extends ConsoleCases {
     @Test
     void shouldFindACustomerAndShowAllOfThem() throws SQLException {
         final List<TestCommands.Command> commands = new ArrayList<>();
