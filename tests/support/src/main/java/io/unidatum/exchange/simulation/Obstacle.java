@@ -1,7 +1,0 @@
-package io.unidatum.exchange.simulation;
-
-/** An injected fault that lasts until it is lifted. */
-public interface Obstacle {
-    /** Removes the fault. Idempotent. */
-    void lift();
-}

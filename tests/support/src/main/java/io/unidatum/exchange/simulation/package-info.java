@@ -1,9 +1,0 @@
-/**
- * Runs unchanged code on simulated machines, so that a seed decides everything that happens.
- *
- * <p>{@link io.unidatum.exchange.simulation.Rewriter} loads the exchange, Aeron and Agrona in a separate class loader,
- * and redirects their calls for clocks, random numbers, threads, sockets and disks to the methods marked with
- * {@link io.unidatum.exchange.simulation.Replaces}. {@link io.unidatum.exchange.simulation.Scheduler} owns the time. If
- * two runs of a seed differ, the code has begun to use something that has no stand-in here yet.
- */
-package io.unidatum.exchange.simulation;
