@@ -27,6 +27,51 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         return new ApiException(400, code, message);
     }
 
+    /** Creates a 401 error for missing or invalid credentials. */
+    public static ApiException unauthenticated(final String code, final String message) {
+        return new ApiException(401, code, message);
+    }
+
+    /** Creates a 403 error for something that the caller may not do. */
+    public static ApiException forbidden(final String code, final String message) {
+        return new ApiException(403, code, message);
+    }
+
+    /** Creates a 404 error for something that does not exist. */
+    public static ApiException notFound(final String code, final String message) {
+        return new ApiException(404, code, message);
+    }
+
+    /** Creates a 409 error for a request that the current state rules out. */
+    public static ApiException conflict(final String code, final String message) {
+        return new ApiException(409, code, message);
+    }
+
+    /** Creates a 410 error for something that is no longer kept. */
+    public static ApiException gone(final String code, final String message) {
+        return new ApiException(410, code, message);
+    }
+
+    /** Creates a 422 error for a well-formed request that cannot be executed. */
+    public static ApiException unprocessable(final String code, final String message) {
+        return new ApiException(422, code, message);
+    }
+
+    /** Creates the 429 error for a request that exceeds a rate limit. */
+    public static ApiException rateLimited(final String message, final int retryAfterSeconds) {
+        return new ApiException(new ApiError(429, "RATE_LIMITED", message, retryAfterSeconds, null));
+    }
+
+    /** Creates the 504 error for a command whose outcome is unknown. The client order id may be null. */
+    public static ApiException inDoubt(final String message, final String clientOrderId) {
+        return new ApiException(new ApiError(504, "IN_DOUBT", message, 0, clientOrderId));
+    }
+
+    /** Returns {@link #INTERNAL} with a more specific message. */
+    public static ApiError internal(final String message) {
+        return new ApiError(500, "INTERNAL", message);
+    }
+
     /** Creates a 503 error with Retry-After. */
     public static ApiException unavailable(final String code, final String message) {
         return new ApiException(new ApiError(503, code, message, 1, null));
@@ -47,6 +92,11 @@ public record ApiError(int status, String code, String message, int retryAfterSe
     /** Creates the error for a well-formed request that uses an unsupported feature. */
     public static ApiException unsupported(final String message) {
         return badRequest("UNSUPPORTED", message);
+    }
+
+    /** Whether the request itself is at fault, so that sending it again is pointless. */
+    public boolean isFinal() {
+        return status < 500 && status != 429;
     }
 
     public ApiException exception() {

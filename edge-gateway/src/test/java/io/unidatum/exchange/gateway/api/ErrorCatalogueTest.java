@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -25,8 +26,18 @@ import org.junit.jupiter.api.Test;
  * Checks that the catalogue generated from docs/developers/errors.md lists exactly the codes that the exchange sends.
  */
 class ErrorCatalogueTest {
-    private static final Pattern WITH_STATUS = Pattern.compile(
-            "(?:(?:ApiException|ApiError|Refusal)\\(\\s*(\\d{3}),|(badRequest|unavailable)\\()\\s*\"([A-Z_]+[A-Z])\"");
+    private static final Map<String, String> STATUS_OF_FACTORY = Map.of(
+            "badRequest", "400",
+            "ApiError.unauthenticated", "401",
+            "ApiError.forbidden", "403",
+            "ApiError.notFound", "404",
+            "ApiError.conflict", "409",
+            "ApiError.gone", "410",
+            "ApiError.unprocessable", "422",
+            "unavailable", "503");
+    private static final Pattern WITH_STATUS = Pattern.compile("(?:(?:ApiException|ApiError|Refusal)\\(\\s*(\\d{3}),|("
+            + String.join("|", STATUS_OF_FACTORY.keySet())
+            + ")\\()\\s*\"([A-Z_]+[A-Z])\"");
     private static final Pattern HANDED_ON = Pattern.compile("\"((?:INVALID|UNKNOWN|MISSING|TOO_MANY)_[A-Z_]+)\"");
     private static final Pattern OF_A_FIELD =
             Pattern.compile("(?:\\.(?:invalid|text|optional|flag|number)\\(|FIELD =)\\s*\"([a-z_]+)\"");
@@ -72,8 +83,7 @@ class ErrorCatalogueTest {
     @Test
     void shouldHaveEveryCodeOfGatewaysAndAccountsWithItsStatus() {
         WITH_STATUS.matcher(sources).results().forEach(sent -> {
-            final String status =
-                    sent.group(1) != null ? sent.group(1) : sent.group(2).equals("badRequest") ? "400" : "503";
+            final String status = sent.group(1) != null ? sent.group(1) : STATUS_OF_FACTORY.get(sent.group(2));
             assertThat(ERRORS.stream()
                             .filter(error -> error.get("code").asText().equals(sent.group(3)))
                             .map(error -> error.get("status").asText())

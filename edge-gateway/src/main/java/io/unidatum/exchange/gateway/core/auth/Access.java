@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.core.auth;
 
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.ApiError;
 import java.util.function.Predicate;
 
 /** The kind of access that a request needs, which determines the required permission. */
@@ -36,7 +36,7 @@ public enum Access {
      */
     public Caller require(final Caller caller) {
         if (!isGrantedTo(caller)) {
-            throw new ApiException(403, "NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
+            throw ApiError.forbidden("NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
         }
         return caller;
     }

@@ -109,8 +109,7 @@ public final class Authenticator {
                             + " see /docs/rest-api#authentication");
         }
         if (!keys.isAllowedFrom(key, credentials.address())) {
-            throw new ApiException(
-                    403,
+            throw ApiError.forbidden(
                     "ADDRESS_NOT_ALLOWED",
                     "this API key cannot be used from " + credentials.address()
                             + ", only from the addresses that it allows");
@@ -165,6 +164,6 @@ public final class Authenticator {
     }
 
     private static ApiException refused(final String code, final String message) {
-        return new ApiException(401, code, message);
+        return ApiError.unauthenticated(code, message);
     }
 }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.core.auth;
 
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -76,7 +75,7 @@ public final class SessionTokens {
     Session require(final String text) {
         final Session session = find(text);
         if (session == null) {
-            throw new ApiException(401, "SESSION_ENDED", "your session has ended: log in again");
+            throw ApiError.unauthenticated("SESSION_ENDED", "your session has ended: log in again");
         }
         return session;
     }
@@ -85,8 +84,7 @@ public final class SessionTokens {
     Caller caller(final String text, final String account) {
         final Session session = require(text);
         if (!Long.toString(session.key().account()).equals(account)) {
-            throw new ApiException(
-                    403,
+            throw ApiError.forbidden(
                     "OTHER_SESSION",
                     "another user has logged in with this browser: nothing was done, reload the page");
         }

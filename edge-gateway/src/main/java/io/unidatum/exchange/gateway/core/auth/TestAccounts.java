@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.core.auth;
 
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Digits;
 
 /**
@@ -18,8 +18,7 @@ public record TestAccounts(boolean enabled, long first, int count) {
      */
     public Caller caller(final String named) {
         if (!enabled) {
-            throw new ApiException(
-                    401,
+            throw ApiError.unauthenticated(
                     "MISSING_CREDENTIALS",
                     "this needs an API key: send X-API-Key, X-Timestamp and X-Signature, see "
                             + "/docs/rest-api#authentication");
@@ -29,8 +28,7 @@ public record TestAccounts(boolean enabled, long first, int count) {
         }
         final long account = Digits.parse(named, 18);
         if (account < first || account >= first + count) {
-            throw new ApiException(
-                    403,
+            throw ApiError.forbidden(
                     "NOT_A_TEST_ACCOUNT",
                     "test accounts are " + first + " to " + (first + count - 1) + ": use one of them");
         }

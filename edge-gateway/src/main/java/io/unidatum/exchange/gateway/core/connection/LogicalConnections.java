@@ -40,8 +40,9 @@ public final class LogicalConnections {
     public static final long TIMER_MS = 200;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogicalConnections.class);
-    private static final ApiError SUPERSEDED = new ApiError(
-            409, "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed");
+    private static final ApiError SUPERSEDED = ApiError.conflict(
+                    "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed")
+            .error();
 
     private final Cluster cluster;
     private final LongSupplier clusterSessionId;
@@ -281,8 +282,8 @@ public final class LogicalConnections {
         }
         connection.failed();
         final ApiError error = Failures.errorOr(
-                failure, new ApiError(500, "INTERNAL", "the logical connection could not be opened: send auth again"));
-        final boolean isFinal = isFinal(error);
+                failure, ApiError.internal("the logical connection could not be opened: send auth again"));
+        final boolean isFinal = error.isFinal();
         if (isFinal) {
             // Retrying is pointless: the connection was superseded, has already ended, or may not be opened.
             forget(connection);
@@ -299,10 +300,6 @@ public final class LogicalConnections {
         }
         // Either the connection has ended with its orders, or another session holds it and they are still open.
         return directory.isKnown(connection.account(), connection.id()) ? SUPERSEDED : null;
-    }
-
-    private static boolean isFinal(final ApiError error) {
-        return error.status() < 500 && error.status() != 429;
     }
 
     private void forget(final LogicalConnection connection) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
@@ -18,8 +19,7 @@ public record ArchiveGap(long fromNs, long toNs, boolean isReached) {
 
     /** Returns the error for a response that cannot be marked as incomplete. */
     public ApiException error() {
-        return new ApiException(
-                410,
+        return ApiError.gone(
                 CODE,
                 "the history from " + day(fromNs) + " to " + day(toNs)
                         + " (UTC) is archived: select another period, or ask the exchange to restore it");

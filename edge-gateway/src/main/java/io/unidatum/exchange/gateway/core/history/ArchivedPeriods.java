@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.core.history;
 
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.sql.Connection;
@@ -70,8 +70,7 @@ public final class ArchivedPeriods {
     /** Fails with 410 HISTORY_ARCHIVED unless all events from a sequence on can be replayed. */
     public void requireEventsFrom(final long sequence) {
         if (Math.max(1, sequence) <= lastSequence()) {
-            throw new ApiException(
-                    410,
+            throw ApiError.gone(
                     ArchiveGap.CODE,
                     "events up to sequence " + lastSequence()
                             + " are archived: start after it, or ask the exchange to restore them");

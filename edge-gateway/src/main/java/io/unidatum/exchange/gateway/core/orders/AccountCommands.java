@@ -77,10 +77,10 @@ public final class AccountCommands {
 
     private static ApiError quoteReject(final RejectReason reason, final QuoteRequest quote) {
         return reason == RejectReason.UNKNOWN_ENUM_VALUE && quote.hasResults()
-                ? new ApiError(
-                        422,
-                        "UNSUPPORTED",
-                        "report_levels and skip_crossing need encoding version 11: ask the operator")
+                ? ApiError.unprocessable(
+                                "UNSUPPORTED",
+                                "report_levels and skip_crossing need encoding version 11: ask the operator")
+                        .error()
                 : RejectTable.of(reason);
     }
 
@@ -169,8 +169,7 @@ public final class AccountCommands {
 
     private Command.Header change(final long master, final CommandOrigin origin) {
         if (!changes.tryAdmit(master, 1)) {
-            throw new ApiError(429, "RATE_LIMITED", "too many changes of sub-accounts a second: slow down", 1, null)
-                    .exception();
+            throw ApiError.rateLimited("too many changes of sub-accounts a second: slow down", 1);
         }
         return sender.header(origin, Access.TRADE, 1);
     }

@@ -372,7 +372,7 @@ public final class CommandSender {
                         + "before you send it again"
                 : "no response in time; the request may have taken effect: repeat it with its Idempotency-Key, or "
                         + "look the order, transfer or withdrawal up before you send a new one";
-        return new ApiError(504, "IN_DOUBT", message, 0, isNamed ? clientOrderId : null).exception();
+        return ApiError.inDoubt(message, isNamed ? clientOrderId : null);
     }
 
     private static ApiException noLeader() {

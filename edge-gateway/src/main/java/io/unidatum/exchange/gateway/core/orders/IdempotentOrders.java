@@ -260,7 +260,7 @@ public final class IdempotentOrders {
             final String message = "this order was refused " + MAX_REJECTS + " times under this id ("
                     + RejectTable.of(reject.rejectReason()).message() + "): change the id, or wait " + WAIT_SECONDS
                     + " s";
-            throw new ApiError(429, RejectReason.RATE_LIMITED.name(), message, WAIT_SECONDS, null).exception();
+            throw ApiError.rateLimited(message, WAIT_SECONDS);
         }
         return attempt(retry, keyAfterReject(key, reject), rejects + 1);
     }

@@ -245,8 +245,7 @@ public final class OrderEntry {
      */
     public static void requireMarket(final OrderRecord found, final Instrument instrument) {
         if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
-            throw new ApiException(
-                    404,
+            throw ApiError.notFound(
                     RejectReason.UNKNOWN_ORDER.name(),
                     "this order is in " + found.symbol() + ", not in " + instrument.symbol()
                             + ": it was not cancelled");
@@ -415,8 +414,7 @@ public final class OrderEntry {
 
     private static ApiException unknown(final OrderRecord closed) {
         if (closed != null) {
-            return new ApiException(
-                    409,
+            return ApiError.conflict(
                     "ORDER_CLOSED",
                     "the order is already " + OrderRecord.name(closed.status()) + " and cannot be changed");
         }

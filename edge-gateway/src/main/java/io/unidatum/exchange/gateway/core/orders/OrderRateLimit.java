@@ -59,9 +59,7 @@ public final class OrderRateLimit {
         }
         final int max = accountLimit();
         if (orders > max) {
-            throw new ApiError(
-                            429, "RATE_LIMITED", "at most " + max + " orders a second: make the batch smaller", 1, null)
-                    .exception();
+            throw ApiError.rateLimited("at most " + max + " orders a second: make the batch smaller", 1);
         }
         if (perAccountPerSecond > 0) {
             take(own(account), orders, perAccountPerSecond, "your account may send %s orders a second: slow down");
@@ -126,7 +124,7 @@ public final class OrderRateLimit {
         if (!probe.isConsumed()) {
             final long waitMs = TimeUnit.NANOSECONDS.toMillis(probe.getNanosToWaitForRefill());
             final int seconds = (int) Math.max(1, (waitMs + 999) / 1000);
-            throw new ApiError(429, "RATE_LIMITED", message.formatted(limit), seconds, null).exception();
+            throw ApiError.rateLimited(message.formatted(limit), seconds);
         }
     }
 

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.core.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks.Network;
 import io.unidatum.exchange.network.address.Destination;
@@ -97,8 +96,8 @@ public final class WithdrawalParser {
                                 : "network must be " + names + " for " + asset));
         // If there is only one network, an operator may pay the withdrawal manually.
         if (choices.size() > 1 && !network.isPaid()) {
-            throw new ApiException(
-                    422, "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now");
+            throw ApiError.unprocessable(
+                    "WITHDRAWALS_DISABLED", asset + " cannot be withdrawn on " + network.name() + " now");
         }
         return network;
     }

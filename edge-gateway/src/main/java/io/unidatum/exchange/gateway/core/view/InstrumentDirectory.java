@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.core.view;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,8 +107,8 @@ public final class InstrumentDirectory {
                     "STARTING",
                     "the gateway is still starting and does not know all symbols yet: try again in a moment");
         }
-        throw new ApiException(
-                404, "UNKNOWN_SYMBOL", "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols");
+        throw ApiError.notFound(
+                "UNKNOWN_SYMBOL", "there is no symbol " + KnownNames.shown(text) + ": see /api/v1/market/symbols");
     }
 
     /** Returns the id of a required instrument, or the wildcard 0 if the text is null. */

@@ -250,7 +250,7 @@ public final class ReadModel {
     public static AssetView requireAsset(final ExchangeView view, final String name) {
         final AssetView asset = view.asset(name);
         if (asset == null) {
-            throw new ApiException(404, "UNKNOWN_ASSET", "there is no such asset: see /api/v1/market/assets");
+            throw ApiError.notFound("UNKNOWN_ASSET", "there is no such asset: see /api/v1/market/assets");
         }
         return asset;
     }
@@ -264,8 +264,7 @@ public final class ReadModel {
     public static AccountView requireAccount(final ExchangeView view, final long account) {
         final AccountView found = view.account(account);
         if (found == null) {
-            throw new ApiException(
-                    404,
+            throw ApiError.notFound(
                     "UNKNOWN_ACCOUNT",
                     "account " + Long.toUnsignedString(account)
                             + " does not exist: operators create accounts with 'exchange admin "

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
@@ -79,8 +79,8 @@ public final class Webhooks {
                     requestId);
             Sql.commit(connection);
             if (webhook == null) {
-                throw new ApiException(
-                        409, "TOO_MANY_WEBHOOKS", "an account can have " + MAX_PER_ACCOUNT + " webhooks: delete one");
+                throw ApiError.conflict(
+                        "TOO_MANY_WEBHOOKS", "an account can have " + MAX_PER_ACCOUNT + " webhooks: delete one");
             }
             return webhook;
         });
@@ -146,7 +146,7 @@ public final class Webhooks {
                     Stream.concat(Stream.of(values), Stream.of(caller.account(), id))
                             .toArray());
             if (webhook == null) {
-                throw new ApiException(404, "UNKNOWN_WEBHOOK", "the account has no webhook " + id);
+                throw ApiError.notFound("UNKNOWN_WEBHOOK", "the account has no webhook " + id);
             }
             return webhook;
         });
