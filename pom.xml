@@ -38,6 +38,7 @@
     <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
+    <module>tools/simulator</module>
     <module>tools/cli</module>
     <module>tests/system</module>
   </modules>
@@ -380,6 +381,11 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>drills</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
 

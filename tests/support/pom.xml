@@ -10,7 +10,7 @@
   </parent>
   <artifactId>test-support</artifactId>
   <name>test-support</name>
-  <description>Shared fixtures: the test cluster, the reference model, the simulator, PostgreSQL, chain nodes and the browser</description>
+  <description>Shared fixtures: the test cluster, the reference model, PostgreSQL, chain nodes and the browser</description>
 
   <dependencies>
     <dependency>
@@ -31,7 +31,7 @@
       <artifactId>ethereum-devnet</artifactId>
       <scope>compile</scope>
     </dependency>
-    <!-- The development distribution includes this module for the model and the simulator, which need few of the following
+    <!-- The development distribution includes this module for the model and the benchmarks, which need few of the following
          libraries. A module therefore declares the libraries of the fixtures that it uses. -->
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
@@ -51,12 +51,6 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
-      <version>${byte-buddy.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

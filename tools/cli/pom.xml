@@ -74,6 +74,12 @@
       <artifactId>drills</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <!-- Adds the drills 'years' and 'consensus' in the same way. -->
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>simulator</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- 'exchange bench model' compares with the plain model of the state machine. -->
     <dependency>
       <groupId>io.unidatum.exchange</groupId>

@@ -66,6 +66,14 @@ class DependencyDirectionTest {
             .resideInAPackage(ROOT + "drills..");
 
     @ArchTest
+    static final ArchRule SIMULATOR_IS_NOBODYS_DEPENDENCY = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "simulator..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "simulator..");
+
+    @ArchTest
     static final ArchRule DRILLS_SEE_THE_EXCHANGE_FROM_OUTSIDE = noClasses()
             .that()
             .resideInAPackage(ROOT + "drills..")

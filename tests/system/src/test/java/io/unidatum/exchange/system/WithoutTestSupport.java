@@ -4,10 +4,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import java.util.regex.Pattern;
 
-/** Excludes the test harness and the shared fixtures, some of which are in the packages that they test. */
+/** Excludes the test harness, the shared fixtures and the simulator, which may use any part of the exchange. */
 public final class WithoutTestSupport implements ImportOption {
-    private static final Pattern JAR_OR_FOLDER =
-            Pattern.compile(".*/(test-(support|harness)-[^/]*\\.jar|tests/(support|harness)/target/).*");
+    private static final Pattern JAR_OR_FOLDER = Pattern.compile(
+            ".*/((test-(support|harness)|simulator)-[^/]*\\.jar"
+                    + "|(tests/(support|harness)|tools/simulator)/target/).*");
 
     @Override
     public boolean includes(final Location location) {

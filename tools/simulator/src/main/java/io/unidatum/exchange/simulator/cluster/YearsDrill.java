@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Implements {@code exchange drill years}. It is part of the test support because it needs the reference model. */
+/** Implements {@code exchange drill years}, and lists it together with the consensus drill. */
 public final class YearsDrill implements TaskCatalogue {
     private static final int DAYS = 366;
 

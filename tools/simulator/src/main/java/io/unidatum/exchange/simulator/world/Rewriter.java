@@ -19,7 +19,7 @@ import net.bytebuddy.jar.asm.Type;
 
 /** Loads the exchange, Aeron and Agrona with their system calls redirected to the simulation. */
 public final class Rewriter extends ClassLoader {
-    private static final String HERE = "io/unidatum/exchange/simulation/";
+    private static final String HERE = "io/unidatum/exchange/simulator/world/";
     private static final List<String> SIMULATED = List.of("io.unidatum.", "io.aeron.", "org.agrona.");
     private static final List<String> STAND_INS = List.of(
             "Clocks",
