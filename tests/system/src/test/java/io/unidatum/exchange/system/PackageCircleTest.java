@@ -3,6 +3,8 @@ package io.unidatum.exchange.system;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -30,6 +32,33 @@ class PackageCircleTest {
             .dependOnClassesThat()
             .resideInAnyPackage(GATEWAY + "protocol..", GATEWAY + "ops..");
 
+    @ArchTest
+    static final ArchRule THE_CORE_USES_NO_HTTP_LIBRARY = noClasses()
+            .that()
+            .resideInAPackage(GATEWAY + "core..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.vertx.core.http..",
+                    "io.vertx.ext.web..",
+                    "io.netty.handler.codec.http..",
+                    "io.netty.handler.codec.http2..",
+                    "java.net.http..",
+                    "io.unidatum.exchange.runtime.http..",
+                    "io.unidatum.exchange.web..");
+
+    /** The constructors of an error take its HTTP status, and its accessor returns it. */
+    private static final String STATUS_OF_AN_ERROR =
+            GATEWAY + "api\\.Api(Error|Exception)\\.(<init>\\(int|status\\().*";
+
+    @ArchTest
+    static final ArchRule THE_CORE_KNOWS_NO_HTTP_STATUS = noClasses()
+            .that()
+            .resideInAPackage(GATEWAY + "core..")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe("an HTTP status is used", PackageCircleTest::usesStatus))
+            .because("the core creates its errors with the factories of ApiError");
+
     /** The binary port forwards commands and private events without copying them. */
     private static final String DIRECT =
             GATEWAY + "protocol.binary\\.(PendingResponse|BinaryCommandHandler|MessageEncoder|PrivateEvents)(\\$.*)?";
@@ -40,6 +69,7 @@ class PackageCircleTest {
             .resideInAnyPackage(
                     GATEWAY + "protocol.rest..",
                     GATEWAY + "protocol.websocket..",
+                    GATEWAY + "protocol.json..",
                     GATEWAY + "protocol.spotapi..",
                     GATEWAY + "protocol.fix..",
                     GATEWAY + "protocol.binary..")
@@ -48,4 +78,8 @@ class PackageCircleTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.unidatum.exchange.client..");
+
+    private static boolean usesStatus(final JavaAccess<?> access) {
+        return access.getTarget().getFullName().matches(STATUS_OF_AN_ERROR);
+    }
 }
