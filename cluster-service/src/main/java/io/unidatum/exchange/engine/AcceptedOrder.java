@@ -4,15 +4,15 @@ package io.unidatum.exchange.engine;
  * The fields that are written when an order is accepted or queued, and seldom read afterwards; see
  * {@link TradingOrder}.
  */
-abstract class AcceptedOrder extends TradingOrder {
-    long acceptedTime;
+public abstract class AcceptedOrder extends TradingOrder {
+    public long acceptedTime;
     /**
      * The order's time priority; lower values come first. In the book it is the order's public id, which is replicated
      * state from encoding version 11 on. In the queue of triggered orders it is local to this process.
      */
-    long priority;
+    public long priority;
     /** The logical connection whose end cancels this order; 0 if there is none. */
-    long connectionId;
+    public long connectionId;
 
     /** The words of the {@link ClientOrderId}. A separate object would cost a header and a further cache miss. */
     long clientId0;
@@ -27,7 +27,7 @@ abstract class AcceptedOrder extends TradingOrder {
     }
 
     /** Prefetches all fields that placing an order writes; see {@link Lookahead}. */
-    final long touchAll() {
+    public final long touchAll() {
         // With references of either size, these fields are less than a cache line apart.
         return (isResting() ? 1 : 0)
                 + owner()

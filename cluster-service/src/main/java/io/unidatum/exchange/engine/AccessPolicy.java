@@ -8,18 +8,18 @@ import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Checks that a command's sender is authorised, that it has not expired, and that any required signature is valid. */
-final class AccessPolicy {
+public final class AccessPolicy {
     private final ExchangeState state;
     private final CommandRouter router;
     private final SenderCheck senders;
 
-    AccessPolicy(final ExchangeState state, final CommandRouter router, final SenderCheck senders) {
+    public AccessPolicy(final ExchangeState state, final CommandRouter router, final SenderCheck senders) {
         this.state = state;
         this.router = router;
         this.senders = senders;
     }
 
-    RejectReason check(final Command command) {
+    public RejectReason check(final Command command) {
         final PrincipalKey principal = command.principal();
         RejectReason reason = checkAuthority(command, principal);
         if (reason == RejectReason.NONE) {

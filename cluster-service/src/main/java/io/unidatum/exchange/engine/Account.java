@@ -5,45 +5,45 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.MutableLong;
 
 /** An account, with its status, limits, balances, open orders and event sequence. */
-final class Account extends TradingAccount implements Timed {
+public final class Account extends TradingAccount implements Timed {
     static final long RATE_WINDOW_NS = 1_000_000_000L;
 
     private static final Account[] NO_ACCOUNTS = {};
     private static final long[] NO_IDS = {};
 
     /** A dense index that is local to this process and not part of the replicated state. */
-    final int slot;
+    public final int slot;
 
-    int openWithdrawals;
+    public int openWithdrawals;
     int positionCount;
-    int apiKeyCount;
+    public int apiKeyCount;
 
     /** The ids of its API keys, in no particular order. Only the first {@link #apiKeyCount} are valid. */
-    long[] apiKeyIds = NO_IDS;
+    public long[] apiKeyIds = NO_IDS;
 
     /** The default limits for instruments without specific ones; null if there are none. */
-    RiskLimits limits;
+    public RiskLimits limits;
 
     /** The number of instruments in which this account has specific limits. */
-    int limitedInstruments;
+    public int limitedInstruments;
 
     /** The head of the unordered list of all its positions. */
-    AccountPosition firstPosition;
+    public AccountPosition firstPosition;
 
     /** The dead-man timeout in ns; 0 means off. */
-    long deadManTimeoutNs;
+    public long deadManTimeoutNs;
 
     /** Whether its dead-man timer also cancels the orders of its sub-accounts. */
-    boolean deadManCoversFirm;
+    public boolean deadManCoversFirm;
 
     /** The sub-accounts, sorted by id. */
-    Account[] subAccounts = NO_ACCOUNTS;
+    public Account[] subAccounts = NO_ACCOUNTS;
 
     /** The name of a sub-account; empty for a master account. */
-    FixedText name = FixedText.EMPTY;
+    public FixedText name = FixedText.EMPTY;
 
     /** The firm's trading volume; null unless this is the master account of a firm that has traded recently. */
-    FirmVolume volume;
+    public FirmVolume volume;
 
     private int heapIndex = NOT_TIMED;
 
@@ -68,17 +68,17 @@ final class Account extends TradingAccount implements Timed {
         heapIndex = index;
     }
 
-    boolean isSubAccount() {
+    public boolean isSubAccount() {
         return master != this;
     }
 
     /** Whether trading is blocked. Blocking a master account blocks its whole firm. */
-    boolean isBlocked() {
+    public boolean isBlocked() {
         return blocked || master.blocked;
     }
 
     /** Attaches a new account as a sub-account of this one. */
-    void adopt(final Account subAccount) {
+    public void adopt(final Account subAccount) {
         subAccount.master = this;
         subAccounts = ArrayUtil.add(subAccounts, subAccount);
     }
@@ -90,7 +90,7 @@ final class Account extends TradingAccount implements Timed {
         apiKeyIds[apiKeyCount++] = apiKeyId;
     }
 
-    long nextSequence() {
+    public long nextSequence() {
         return ++sequence;
     }
 
@@ -108,7 +108,7 @@ final class Account extends TradingAccount implements Timed {
     /**
      * Whether one more new or amended order is within the account's and the firm's rate limits. Has no side effects.
      */
-    boolean isWithinRate(final long now) {
+    public boolean isWithinRate(final long now) {
         return (maxOrdersPerSecond == 0
                         || now - rateWindowStart >= RATE_WINDOW_NS
                         || rateWindowCount < maxOrdersPerSecond)
@@ -116,7 +116,7 @@ final class Account extends TradingAccount implements Timed {
     }
 
     /** Counts an accepted new or amended order. Each one-second window begins with its first order. */
-    void countOrder(final long now) {
+    public void countOrder(final long now) {
         if (now - rateWindowStart >= RATE_WINDOW_NS) {
             rateWindowStart = now;
             rateWindowCount = 0;

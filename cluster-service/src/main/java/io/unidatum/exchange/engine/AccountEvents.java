@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedEncoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 
 /** Writes events for changes to accounts and API keys, and for balance changes that are not caused by trading. */
-final class AccountEvents {
+public final class AccountEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -17,12 +17,12 @@ final class AccountEvents {
     private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
 
-    AccountEvents(final JournalFramer framer, final OriginWriter origin) {
+    public AccountEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void accountChanged(final Account account, final FixedText reason) {
+    public void accountChanged(final Account account, final FixedText reason) {
         accountChanged
                 .wrapAndApplyHeader(framer.buffer(), framer.next(AccountChangedEncoder.BLOCK_LENGTH), header)
                 .account(account.id)
@@ -35,7 +35,7 @@ final class AccountEvents {
         reason.write(accountChanged.buffer(), accountChanged.offset() + AccountChangedEncoder.reasonEncodingOffset());
     }
 
-    void apiKeyChanged(final Account account, final ApiKeys.ApiKey key) {
+    public void apiKeyChanged(final Account account, final ApiKeys.ApiKey key) {
         apiKeyChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),
@@ -65,7 +65,7 @@ final class AccountEvents {
     }
 
     /** Writes the debit, then the credit. */
-    void transferred(final Account from, final Account to, final Asset asset, final long amount) {
+    public void transferred(final Account from, final Account to, final Asset asset, final long amount) {
         final long id = framer.lastSequence() + 1;
         balanceChanged(from, asset, BalanceChangeKind.TRANSFER, -amount, PrincipalKey.NONE, FixedText.EMPTY);
         balanceChanged.counterAccount(to.id).transferId(id);
@@ -74,7 +74,7 @@ final class AccountEvents {
     }
 
     /** Writes a balance change. Adjustments have a zero deposit id, and deposits have an empty reason. */
-    void balanceChanged(
+    public void balanceChanged(
             final Account account,
             final Asset asset,
             final BalanceChangeKind kind,

@@ -9,9 +9,9 @@ import java.util.List;
  * Maintains each account's open orders in a linked list, sorted by id. The links are order numbers in one dense array,
  * so adding or removing an order does not bring its neighbours into the cache.
  */
-final class AccountOrders {
+public final class AccountOrders {
     /** The order number that ends a list. */
-    static final int END = -1;
+    public static final int END = -1;
 
     private static final int INITIAL_CAPACITY = 1024;
 
@@ -26,17 +26,17 @@ final class AccountOrders {
     }
 
     /** The account's open order with the lowest id; null if it has none. */
-    EngineOrder first(final Account account) {
+    public EngineOrder first(final Account account) {
         return order(account.firstOrder);
     }
 
     /** The open order of the same account with the next higher id; null if there is none. */
-    EngineOrder next(final EngineOrder order) {
+    public EngineOrder next(final EngineOrder order) {
         return order(links[successor(order.number)]);
     }
 
     /** The open order of the same account with the next lower id; null if there is none. */
-    EngineOrder previous(final EngineOrder order) {
+    public EngineOrder previous(final EngineOrder order) {
         return order(links[predecessor(order.number)]);
     }
 
@@ -59,7 +59,7 @@ final class AccountOrders {
     }
 
     /** Sorts the account's orders by id. Allocates. */
-    void sort(final Account account) {
+    public void sort(final Account account) {
         if (account.firstOrder == account.lastOrder) {
             return;
         }

@@ -3,25 +3,25 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.Position;
 
 /** An account's state in one instrument: position, risk limits, open quantities and quotes. */
-final class AccountPosition {
-    final Account account;
-    final Instrument instrument;
-    final Position position = new Position();
+public final class AccountPosition {
+    public final Account account;
+    public final Instrument instrument;
+    public final Position position = new Position();
 
     /** The limits for this instrument; null if the account's defaults apply. */
-    RiskLimits limits;
+    public RiskLimits limits;
 
     /** Open quantity of all buy orders, kept only while the account is {@link Account#limited}. */
-    long openBuyLots;
+    public long openBuyLots;
 
     /** Open quantity of all sell orders, kept only while the account is {@link Account#limited}. */
-    long openSellLots;
+    public long openSellLots;
 
     /** The open orders of the last mass quote; null if there has been none. */
-    Quotes quotes;
+    public Quotes quotes;
 
     /** The market-maker protection; null if it is off. */
-    MakerProtection protection;
+    public MakerProtection protection;
 
     /** The number of orders that refer to this object. */
     int references;
@@ -35,7 +35,7 @@ final class AccountPosition {
     /** Neighbours in the list that starts at {@link Account#firstPosition}. */
     AccountPosition previous;
 
-    AccountPosition next;
+    public AccountPosition next;
 
     AccountPosition(final Account account, final Instrument instrument) {
         this.account = account;
@@ -47,7 +47,7 @@ final class AccountPosition {
         return protection == null && !hasPositionOrLimits();
     }
 
-    boolean hasPositionOrLimits() {
+    public boolean hasPositionOrLimits() {
         return limits != null || !position.isBlank();
     }
 }

@@ -10,7 +10,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * The positions of all accounts, by account and instrument. Entries are created on first use, and dropped some time
  * after they have become blank and no order refers to them.
  */
-final class AccountPositions {
+public final class AccountPositions {
     private static final int INITIAL_CAPACITY = 1024;
     private static final float LOAD_FACTOR = 0.55f;
 
@@ -29,7 +29,7 @@ final class AccountPositions {
     }
 
     /** Finds an account's position; null if it has none. */
-    AccountPosition get(final Account account, final Instrument instrument) {
+    public AccountPosition get(final Account account, final Instrument instrument) {
         final AccountPosition recent = account.recentPosition;
         if (recent != null && recent.instrument == instrument) {
             return recent;
@@ -42,7 +42,7 @@ final class AccountPositions {
     }
 
     /** Returns the position, creating it if necessary. */
-    AccountPosition obtain(final Account account, final Instrument instrument) {
+    public AccountPosition obtain(final Account account, final Instrument instrument) {
         AccountPosition found = get(account, instrument);
         if (found == null) {
             found = new AccountPosition(account, instrument);
@@ -53,7 +53,7 @@ final class AccountPositions {
     }
 
     /** Returns the position for the order's account and instrument, caching it in the order. */
-    AccountPosition of(final EngineOrder order) {
+    public AccountPosition of(final EngineOrder order) {
         if (order.position == null) {
             order.position = obtain(order.account, order.instrument);
             order.position.references++;
@@ -62,7 +62,7 @@ final class AccountPositions {
     }
 
     /** Releases the position that an order has cached, when the order closes. */
-    void release(final EngineOrder order) {
+    public void release(final EngineOrder order) {
         if (order.position != null) {
             order.position.references--;
             recount(order.position);
@@ -70,7 +70,7 @@ final class AccountPositions {
     }
 
     /** Updates the counts. Call this after obtaining a position or changing whether it is blank. */
-    void recount(final AccountPosition position) {
+    public void recount(final AccountPosition position) {
         if (position.isCounted == position.isBlank()) {
             position.isCounted = !position.isCounted;
             final int change = position.isCounted ? 1 : -1;
@@ -84,7 +84,7 @@ final class AccountPositions {
     }
 
     /** Drops a few unused entries. Call this between commands only, because handlers hold on to blank positions. */
-    void dropUnused() {
+    public void dropUnused() {
         if (unused.size() > KEPT_UNUSED) {
             dropExcess();
         }
@@ -111,7 +111,7 @@ final class AccountPositions {
     }
 
     /** Returns a new list of all non-blank positions, sorted by account and then instrument. */
-    List<AccountPosition> sorted() {
+    public List<AccountPosition> sorted() {
         final List<AccountPosition> sorted = new ArrayList<>();
         byKey.forEachLong((key, position) -> {
             if (!position.isBlank()) {

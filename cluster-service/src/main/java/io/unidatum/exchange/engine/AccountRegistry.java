@@ -13,7 +13,7 @@ import org.agrona.collections.MutableLong;
  * All accounts, including the reserved ones. Ids below 2<sup>24</sup> index directly into paged arrays. Higher ids,
  * which an operator may also assign, use a hash map.
  */
-final class AccountRegistry {
+public final class AccountRegistry {
     private static final int PAGE_BITS = 12;
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
     private static final int PAGES = 1 << 12;
@@ -37,7 +37,7 @@ final class AccountRegistry {
         this.barrier = barrier;
     }
 
-    Account get(final long id) {
+    public Account get(final long id) {
         if (id < 0 || id >= PAGED_IDS) {
             return barrier.preserve(others.get(id));
         }
@@ -46,11 +46,11 @@ final class AccountRegistry {
     }
 
     /** Finds a customer's account; null if the id is reserved or unknown. */
-    Account customer(final long id) {
+    public Account customer(final long id) {
         return id < ReservedAccounts.FIRST_CUSTOMER ? null : get(id);
     }
 
-    static RejectReason nonCustomerReason(final long id) {
+    public static RejectReason nonCustomerReason(final long id) {
         return id < ReservedAccounts.FIRST_CUSTOMER ? RejectReason.RESERVED_ACCOUNT : RejectReason.UNKNOWN_ACCOUNT;
     }
 
@@ -59,7 +59,7 @@ final class AccountRegistry {
         return balanceCount.get();
     }
 
-    Account create(final long id) {
+    public Account create(final long id) {
         final Account account = new Account(id, all.size(), balanceCount);
         if (id < 0 || id >= PAGED_IDS) {
             others.put(id, account);
@@ -79,7 +79,7 @@ final class AccountRegistry {
     }
 
     /** Returns the lowest unused sub-account id. */
-    long freeSubAccountId() {
+    public long freeSubAccountId() {
         while (get(searchedId) != null) {
             searchedId++;
         }
@@ -87,26 +87,26 @@ final class AccountRegistry {
     }
 
     /** Finds an account of a firm, its master included; null if the firm has none with this id. */
-    Account ofFirm(final Account master, final long id) {
+    public Account ofFirm(final Account master, final long id) {
         final Account account = get(id);
         return account != null && account.master == master ? account : null;
     }
 
-    int size() {
+    public int size() {
         return all.size();
     }
 
-    Account inSlot(final int slot) {
+    public Account inSlot(final int slot) {
         return bySlot.get(slot);
     }
 
     /** Returns the account at an index in id order, as of the last {@link #firstFrom}. */
-    Account at(final int index) {
+    public Account at(final int index) {
         return all.get(index);
     }
 
     /** Returns the index, in id order, of the first account whose id is at least the given one. */
-    int firstFrom(final long id) {
+    public int firstFrom(final long id) {
         sort();
         int low = 0;
         int high = all.size();
@@ -122,7 +122,7 @@ final class AccountRegistry {
     }
 
     /** All accounts by ascending id. */
-    List<Account> sorted() {
+    public List<Account> sorted() {
         sort();
         return Collections.unmodifiableList(all);
     }

@@ -7,14 +7,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles AcknowledgeJournal, which records a consumer's progress and advances the retention floor. Repeating an
  * acknowledgement has no effect.
  */
-final class AcknowledgeJournalHandler implements CommandHandler {
+public final class AcknowledgeJournalHandler implements CommandHandler {
     private final AcknowledgeJournalDecoder decoder = new AcknowledgeJournalDecoder();
     private final JournalConsumer name = new JournalConsumer();
     private final JournalRetention retention;
     private final JournalFramer framer;
     private final RetentionEvents events;
 
-    AcknowledgeJournalHandler(final ExchangeState state, final JournalFramer framer, final RetentionEvents events) {
+    public AcknowledgeJournalHandler(final ExchangeState state, final JournalFramer framer, final RetentionEvents events) {
         this.retention = state.retention;
         this.framer = framer;
         this.events = events;

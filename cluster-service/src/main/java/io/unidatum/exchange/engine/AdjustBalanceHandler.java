@@ -5,13 +5,13 @@ import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles AdjustBalance, with which an operator credits or debits an account as a correction. */
-final class AdjustBalanceHandler implements CommandHandler {
+public final class AdjustBalanceHandler implements CommandHandler {
     private final AdjustBalanceDecoder decoder = new AdjustBalanceDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final AccountEvents events;
 
-    AdjustBalanceHandler(final ExchangeState state, final AccountEvents events) {
+    public AdjustBalanceHandler(final ExchangeState state, final AccountEvents events) {
         this.state = state;
         this.events = events;
     }

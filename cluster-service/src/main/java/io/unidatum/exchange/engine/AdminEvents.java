@@ -14,7 +14,7 @@ import io.unidatum.exchange.sbe.event.PrincipalChangedEncoder;
 import io.unidatum.exchange.sbe.event.StateHashRecordedEncoder;
 
 /** Writes the events of administrative commands that configure the exchange. */
-final class AdminEvents {
+public final class AdminEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -27,12 +27,12 @@ final class AdminEvents {
     private final CapacityChangedEncoder capacityChanged = new CapacityChangedEncoder();
     private final StateHashRecordedEncoder stateHashRecorded = new StateHashRecordedEncoder();
 
-    AdminEvents(final JournalFramer framer, final OriginWriter origin) {
+    public AdminEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void genesisApplied(final PrincipalKey operatorKey, final FixedText clusterName) {
+    public void genesisApplied(final PrincipalKey operatorKey, final FixedText clusterName) {
         genesisApplied.wrapAndApplyHeader(framer.buffer(), framer.next(GenesisAppliedEncoder.BLOCK_LENGTH), header);
         origin.write(genesisApplied.origin());
         writeKey(genesisApplied.operatorKey(), operatorKey);
@@ -40,7 +40,7 @@ final class AdminEvents {
                 genesisApplied.buffer(), genesisApplied.offset() + GenesisAppliedEncoder.clusterNameEncodingOffset());
     }
 
-    void assetCreated(final Asset asset) {
+    public void assetCreated(final Asset asset) {
         assetCreated
                 .wrapAndApplyHeader(framer.buffer(), framer.next(AssetCreatedEncoder.BLOCK_LENGTH), header)
                 .assetId(asset.id);
@@ -53,7 +53,7 @@ final class AdminEvents {
                         AssetCreatedEncoder.BYTE_ORDER);
     }
 
-    void instrumentCreated(final Instrument instrument) {
+    public void instrumentCreated(final Instrument instrument) {
         instrumentCreated
                 .wrapAndApplyHeader(framer.buffer(), framer.next(InstrumentCreatedEncoder.BLOCK_LENGTH), header)
                 .instrumentId(instrument.id)
@@ -73,7 +73,7 @@ final class AdminEvents {
                         instrument.symbol.capacity());
     }
 
-    void feeTierChanged(final int tier, final int makerRate, final int takerRate) {
+    public void feeTierChanged(final int tier, final int makerRate, final int takerRate) {
         feeTierChanged
                 .wrapAndApplyHeader(framer.buffer(), framer.next(FeeTierChangedEncoder.BLOCK_LENGTH), header)
                 .feeTier((short) tier)
@@ -82,7 +82,7 @@ final class AdminEvents {
         origin.write(feeTierChanged.origin());
     }
 
-    void principalChanged(final Principals.Grant grant) {
+    public void principalChanged(final Principals.Grant grant) {
         principalChanged
                 .wrapAndApplyHeader(framer.buffer(), framer.next(PrincipalChangedEncoder.BLOCK_LENGTH), header)
                 .role(grant.role())
@@ -91,14 +91,14 @@ final class AdminEvents {
         writeKey(principalChanged.publicKey(), grant.key());
     }
 
-    void encodingVersionChanged(final int version) {
+    public void encodingVersionChanged(final int version) {
         versionChanged
                 .wrapAndApplyHeader(framer.buffer(), framer.next(EncodingVersionChangedEncoder.BLOCK_LENGTH), header)
                 .encodingVersion(version);
         origin.write(versionChanged.origin());
     }
 
-    void capacityChanged(final Capacity limits, final Capacity usage, final FixedText reason) {
+    public void capacityChanged(final Capacity limits, final Capacity usage, final FixedText reason) {
         final int offset = framer.next(CapacityChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_7);
         capacityChanged.wrapAndApplyHeader(framer.buffer(), offset, header);
         origin.write(capacityChanged.origin());
@@ -107,7 +107,7 @@ final class AdminEvents {
         reason.write(framer.buffer(), capacityChanged.offset() + CapacityChangedEncoder.reasonEncodingOffset());
     }
 
-    void stateHashRecorded(final long stateHash, final int algorithm) {
+    public void stateHashRecorded(final long stateHash, final int algorithm) {
         stateHashRecorded
                 .wrapAndApplyHeader(framer.buffer(), framer.next(StateHashRecordedEncoder.BLOCK_LENGTH), header)
                 .stateHash(stateHash)

@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * from the book and executes it again. A conditional order keeps waiting unless its new trigger has been reached. An
  * exit that is tied to other orders can change its prices, but not its quantity.
  */
-final class AmendOrderHandler implements CommandHandler {
+public final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
@@ -26,7 +26,7 @@ final class AmendOrderHandler implements CommandHandler {
     private long newQuantity;
     private long newStopPrice;
 
-    AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
+    public AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
         this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);

@@ -5,12 +5,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** API keys by id. Gateways use them for authentication; their spending limits are in {@link Budgets}. */
-final class ApiKeys {
+public final class ApiKeys {
     /**
      * The current state of a key. {@code permissions} holds ApiPermissions bits. An {@code expireTime} of 0 means no
      * expiry, and an empty {@code networks} allows all networks.
      */
-    record ApiKey(
+    public record ApiKey(
             long id,
             long account,
             long generation,
@@ -19,7 +19,7 @@ final class ApiKeys {
             long expireTime,
             FixedText networks) {
         /** Whether the key has an expiry or a network restriction, which requires encoding version 5. */
-        boolean isRestricted() {
+        public boolean isRestricted() {
             return expireTime != 0 || !networks.isEmpty();
         }
     }
@@ -35,11 +35,11 @@ final class ApiKeys {
         return keys.size();
     }
 
-    ApiKey get(final long id) {
+    public ApiKey get(final long id) {
         return keys.get(id);
     }
 
-    void set(final Account owner, final ApiKey key) {
+    public void set(final Account owner, final ApiKey key) {
         barrier.preserveApiKey(key.id());
         if (keys.put(key.id(), key) == null) {
             owner.addApiKey(key.id());
@@ -47,12 +47,12 @@ final class ApiKeys {
     }
 
     /** The live map, which callers must not change. */
-    NavigableMap<Long, ApiKey> byId() {
+    public NavigableMap<Long, ApiKey> byId() {
         return keys;
     }
 
     /** All keys by ascending id. */
-    Collection<ApiKey> sorted() {
+    public Collection<ApiKey> sorted() {
         return keys.values();
     }
 }

@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /** Validates fixed-length character fields. */
-final class Ascii {
+public final class Ascii {
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
     private static final long BELOW_HIGH_BITS = ~HIGH_BITS;
     private static final int LAST_CHARACTER = 56;
@@ -15,7 +15,7 @@ final class Ascii {
      * Whether a field is zero-padded printable ASCII, possibly empty. Spaces count as printable. The check reads eight
      * bytes at a time, so the field must be at least that long.
      */
-    static boolean isPrintable(final DirectBuffer buffer, final int offset, final int length) {
+    public static boolean isPrintable(final DirectBuffer buffer, final int offset, final int length) {
         long faults = 0;
         long characters = word(buffer, offset);
         for (int i = Long.BYTES; i < length; i += Long.BYTES) {
@@ -32,7 +32,7 @@ final class Ascii {
      * Returns 0 if a little-endian word consists of printable characters followed by zero padding, and the first byte
      * of the next word does not end that padding.
      */
-    static long faults(final long word, final long next) {
+    public static long faults(final long word, final long next) {
         final long used = word + BELOW_HIGH_BITS;
         final long belowSpace = used ^ word + 0x6060_6060_6060_6060L;
         final long delete = word + 0x0101_0101_0101_0101L;
@@ -43,7 +43,7 @@ final class Ascii {
     /**
      * Returns the length of a zero-padded name of upper-case letters and digits, or 0 if the field is not such a name.
      */
-    static int nameLength(final DirectBuffer buffer, final int offset, final int length) {
+    public static int nameLength(final DirectBuffer buffer, final int offset, final int length) {
         int i = 0;
         while (i < length && isNameCharacter(buffer.getByte(offset + i))) {
             i++;
@@ -52,7 +52,7 @@ final class Ascii {
     }
 
     /** Whether a field consists of one or more letters and digits followed by zero padding. */
-    static boolean isAddress(final DirectBuffer buffer, final int offset, final int length) {
+    public static boolean isAddress(final DirectBuffer buffer, final int offset, final int length) {
         int i = 0;
         while (i < length && isLetterOrDigit(buffer.getByte(offset + i))) {
             i++;
@@ -61,7 +61,7 @@ final class Ascii {
     }
 
     /** Writes an asset's name as characters and returns its length. */
-    static int putName(final byte[] target, final int offset, final long name) {
+    public static int putName(final byte[] target, final int offset, final long name) {
         int length = 0;
         while (length < Long.BYTES && (name >>> (8 * length) & 0xff) != 0) {
             target[offset + length] = (byte) (name >>> (8 * length));
@@ -70,7 +70,7 @@ final class Ascii {
         return length;
     }
 
-    static long word(final DirectBuffer buffer, final int offset) {
+    public static long word(final DirectBuffer buffer, final int offset) {
         return buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
     }
 

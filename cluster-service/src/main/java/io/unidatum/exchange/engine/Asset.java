@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine;
 
 /** An asset. Account balances are indexed by its slot. */
-final class Asset {
-    final int id;
+public final class Asset {
+    public final int id;
     /** The asset's name of up to eight characters, packed little-endian and zero padded. */
-    final long name;
+    public final long name;
 
-    final int slot;
+    public final int slot;
     /** The total balance of all accounts in this asset. It fits into 63 bits, so no single balance can overflow. */
-    long supply;
+    public long supply;
 
     Asset(final int id, final long name, final int slot) {
         this.id = id;

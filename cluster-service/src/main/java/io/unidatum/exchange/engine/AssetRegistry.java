@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** All assets, by id and by slot. */
-final class AssetRegistry {
+public final class AssetRegistry {
     private final TreeMap<Integer, Asset> byId = new TreeMap<>();
     private final List<Asset> bySlot = new ArrayList<>();
     private final List<Asset> ordered = new ArrayList<>();
 
-    Asset get(final int id) {
+    public Asset get(final int id) {
         return byId.get(id);
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return bySlot.size() >= EngineLimits.MAX_ASSETS;
     }
 
     /** Returns the asset with this name, or null. */
-    Asset named(final long name) {
+    public Asset named(final long name) {
         for (final Asset asset : bySlot) {
             if (asset.name == name) {
                 return asset;
@@ -29,7 +29,7 @@ final class AssetRegistry {
         return null;
     }
 
-    Asset create(final int id, final long name) {
+    public Asset create(final int id, final long name) {
         final Asset asset = new Asset(id, name, bySlot.size());
         bySlot.add(asset);
         byId.put(id, asset);
@@ -42,17 +42,17 @@ final class AssetRegistry {
         return ordered.size();
     }
 
-    Asset inSlot(final int slot) {
+    public Asset inSlot(final int slot) {
         return bySlot.get(slot);
     }
 
     /** Returns the asset at an index in id order. */
-    Asset at(final int index) {
+    public Asset at(final int index) {
         return ordered.get(index);
     }
 
     /** All assets by ascending id. */
-    Collection<Asset> sorted() {
+    public Collection<Asset> sorted() {
         return byId.values();
     }
 }

@@ -9,7 +9,7 @@ import org.agrona.collections.LongArrayList;
  * that traders see them and can respond; before encoding version 11, only just before it is uncrossed. Those that
  * cannot rest leave the book before continuous trading resumes.
  */
-final class AuctionEntrants {
+public final class AuctionEntrants {
     /**
      * The ids of the entrants. Ids are stored instead of references, because triggering one order can close another.
      */

@@ -8,9 +8,9 @@ import org.agrona.collections.MutableLong;
  * open-addressed table keyed by asset slot, with three words and no object per asset. Zero balances are dropped
  * whenever the table is resized, so its size follows what the account holds and not what it once held.
  */
-abstract class Balances {
+public abstract class Balances {
     /** The sentinel index that marks the end of an iteration over the balances. */
-    static final int END = -1;
+    public static final int END = -1;
 
     private static final int WORDS = 3;
     private static final int AVAILABLE = 1;
@@ -40,47 +40,47 @@ abstract class Balances {
     }
 
     /** The number of assets with a non-zero balance. */
-    final int balanceCount() {
+    public final int balanceCount() {
         return nonZero;
     }
 
-    final boolean holds(final Asset asset) {
+    public final boolean holds(final Asset asset) {
         return !isZero(table, find(asset));
     }
 
     /** Prefetches the first, middle and last word of the table; see {@link Lookahead}. */
-    final long touchBalances() {
+    public final long touchBalances() {
         final long[] words = table;
         return words[0] + words[words.length >> 1] + words[words.length - 1];
     }
 
-    final long available(final Asset asset) {
+    public final long available(final Asset asset) {
         return table[find(asset) + AVAILABLE];
     }
 
-    final long held(final Asset asset) {
+    public final long held(final Asset asset) {
         return table[find(asset) + HELD];
     }
 
     /** Returns the available balance at an index from {@link #find}. Any change can invalidate the index. */
-    final long availableAt(final int place) {
+    public final long availableAt(final int place) {
         return table[place + AVAILABLE];
     }
 
-    final long heldAt(final int place) {
+    public final long heldAt(final int place) {
         return table[place + HELD];
     }
 
-    final int assetSlotAt(final int place) {
+    public final int assetSlotAt(final int place) {
         return (int) table[place] - 1;
     }
 
     /** Begins an iteration over the indexes of the non-zero balances, in no particular order. */
-    final int firstBalance() {
+    public final int firstBalance() {
         return nextBalance(-WORDS);
     }
 
-    final int nextBalance(final int place) {
+    public final int nextBalance(final int place) {
         for (int next = place + WORDS; next < table.length; next += WORDS) {
             if (!isZero(table, next)) {
                 return next;
@@ -90,27 +90,27 @@ abstract class Balances {
     }
 
     /** Adjusts the available balance. The caller must ensure that it does not become negative. */
-    final void addAvailable(final Asset asset, final long amount) {
+    public final void addAvailable(final Asset asset, final long amount) {
         final int index = ensure(asset);
         table[index + AVAILABLE] += amount;
         recount(index, amount);
     }
 
     /** Moves an amount from the available balance to the held balance. A negative amount releases held funds. */
-    final void hold(final Asset asset, final long amount) {
+    public final void hold(final Asset asset, final long amount) {
         final int index = ensure(asset);
         table[index + AVAILABLE] -= amount;
         table[index + HELD] += amount;
     }
 
-    final void takeHeld(final Asset asset, final long amount) {
+    public final void takeHeld(final Asset asset, final long amount) {
         final int index = find(asset);
         table[index + HELD] -= amount;
         recount(index, -amount);
     }
 
     /** Returns the index of the asset's entry, or of an empty one. The table always has an empty entry. */
-    final int find(final Asset asset) {
+    public final int find(final Asset asset) {
         final int home = (asset.slot & mask) * WORDS;
         return table[home] == asset.slot + 1 ? home : probe(asset);
     }

@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
  * Writes the response to BalancesQuery: a page of balances, sorted by account and asset. The cursor is the next account
  * id, so creating accounts does not disturb pagination. Does not change the state or allocate.
  */
-final class BalancesPage {
+public final class BalancesPage {
     /** The maximum response length, reached by a single account with the maximum number of balances. */
     static final int MAX_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH
             + BalancesEncoder.BLOCK_LENGTH
@@ -24,7 +24,7 @@ final class BalancesPage {
     private int entries;
     private long nextCursor;
 
-    BalancesPage(final ExchangeState state) {
+    public BalancesPage(final ExchangeState state) {
         this.state = state;
     }
 
@@ -33,7 +33,7 @@ final class BalancesPage {
      *
      * @return its length.
      */
-    int write(final Command command, final long lastSequence, final MutableDirectBuffer buffer) {
+    public int write(final Command command, final long lastSequence, final MutableDirectBuffer buffer) {
         query.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final AccountRegistry accounts = state.accounts;
         final int begin = query.cursor() < 0 ? accounts.size() : accounts.firstFrom(query.cursor());

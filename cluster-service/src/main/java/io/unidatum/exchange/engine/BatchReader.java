@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import org.agrona.DirectBuffer;
 
 /** Validates a whole batch and then iterates over its commands. */
-final class BatchReader {
+public final class BatchReader {
     static final int MAX_COMMANDS = CommandRules.MAX_BATCH_COMMANDS;
 
     private final BatchDecoder decoder = new BatchDecoder();
@@ -18,7 +18,7 @@ final class BatchReader {
     private int end;
     private int count;
 
-    BatchReader(final ExchangeState state, final CommandRouter router) {
+    public BatchReader(final ExchangeState state, final CommandRouter router) {
         this.state = state;
         this.router = router;
     }
@@ -29,7 +29,7 @@ final class BatchReader {
      * @return false if the batch is too short, does not have 1 to 64 commands, contains a command that is malformed or
      *     not allowed in a batch, or has trailing bytes.
      */
-    boolean read(final Command envelope) {
+    public boolean read(final Command envelope) {
         if (envelope.blockLength() < BatchDecoder.BLOCK_LENGTH) {
             return false;
         }
@@ -53,21 +53,21 @@ final class BatchReader {
         return isWhole;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 
-    DirectBuffer buffer() {
+    public DirectBuffer buffer() {
         return buffer;
     }
 
     /** The offset of the next command's SBE header. */
-    int offset() {
+    public int offset() {
         return offset;
     }
 
     /** Passes as many upcoming commands to the lookahead as it accepts, without advancing the reader. */
-    void expect(final Lookahead lookahead, final int commands) {
+    public void expect(final Lookahead lookahead, final int commands) {
         final int start = offset;
         boolean hasRoom = true;
         for (int i = 0; i < commands && hasRoom; i++) {
@@ -78,7 +78,7 @@ final class BatchReader {
     }
 
     /** Skips the next command and returns its length, header included. */
-    int next() {
+    public int next() {
         final int length = length();
         offset += length;
         return length;

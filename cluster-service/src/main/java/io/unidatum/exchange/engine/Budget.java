@@ -7,24 +7,24 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
  * An API key's spending limit and usage in one asset. Open orders reserve their entire hold, regardless of the period
  * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish the budget.
  */
-final class Budget {
-    final long apiKeyId;
+public final class Budget {
+    public final long apiKeyId;
     final Account account;
-    final Asset asset;
+    public final Asset asset;
 
-    long amount;
-    SpendingPeriod period = SpendingPeriod.TOTAL;
+    public long amount;
+    public SpendingPeriod period = SpendingPeriod.TOTAL;
 
     /** The amount spent in the period that ends at {@link #resetTime}. */
-    long spent;
+    public long spent;
 
-    long resetTime;
+    public long resetTime;
 
     /** The total hold of the open orders charged to this budget. */
-    long reserved;
+    public long reserved;
 
     /** The reserved amount in the last event; -1 forces a new event. */
-    long announcedReserved;
+    public long announcedReserved;
 
     /** Whether this budget is in the list of those modified by the current command. */
     boolean isTouched;
@@ -33,7 +33,7 @@ final class Budget {
      * The number of the latest snapshot that no longer needs to copy this budget, either because it already has or
      * because it began before the budget existed; see {@link SnapshotBarrier#number}.
      */
-    int snapshotNumber;
+    public int snapshotNumber;
 
     private final Budgets budgets;
 
@@ -45,12 +45,12 @@ final class Budget {
     }
 
     /** Whether a budget allows an additional amount. A null budget is unlimited, and a decrease is always allowed. */
-    static boolean covers(final Budget budget, final long more, final long now) {
+    public static boolean covers(final Budget budget, final long more, final long now) {
         return budget == null || more <= 0 || more <= budget.remaining(now);
     }
 
     /** The unused amount; negative if the limit was lowered below the spent and reserved total. */
-    long remaining(final long now) {
+    public long remaining(final long now) {
         return amount - Money.addSaturating(spentAt(now), reserved);
     }
 
@@ -60,7 +60,7 @@ final class Budget {
         budgets.touch(this);
     }
 
-    void spend(final long more, final long now) {
+    public void spend(final long more, final long now) {
         budgets.barrier.preserve(this);
         spent = Money.addSaturating(spentAt(now), more);
         resetTime = SpendingLimit.periodEnd(period, now);
@@ -69,7 +69,7 @@ final class Budget {
     }
 
     /** Changes the limit. The amount spent in the current period carries over to the new period. */
-    void set(final long newAmount, final SpendingPeriod newPeriod, final long now) {
+    public void set(final long newAmount, final SpendingPeriod newPeriod, final long now) {
         budgets.barrier.preserve(this);
         amount = newAmount;
         period = newPeriod;

@@ -8,7 +8,7 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the spending limits of all API keys, and tracks those modified by the current command. */
-final class Budgets {
+public final class Budgets {
     private static final Comparator<Budget> BY_KEY_AND_ASSET =
             Comparator.<Budget>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
     private static final Budget[] NONE = {};
@@ -29,7 +29,7 @@ final class Budgets {
     }
 
     /** Returns the budget that a key's spending of an asset is charged to, or null if the key is unlimited. */
-    Budget of(final Account account, final long apiKeyId, final Asset asset) {
+    public Budget of(final Account account, final long apiKeyId, final Asset asset) {
         if (!isLimited(account, apiKeyId)) {
             return null;
         }
@@ -38,12 +38,12 @@ final class Budgets {
     }
 
     /** Whether a key of this account has any spending limit. */
-    boolean isLimited(final Account account, final long apiKeyId) {
+    public boolean isLimited(final Account account, final long apiKeyId) {
         return account.spendingLimitCount != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
     }
 
     /** Returns the key's budget for an asset, or null if it has none. */
-    Budget find(final long apiKeyId, final Asset asset) {
+    public Budget find(final long apiKeyId, final Asset asset) {
         for (final Budget budget : ofKey(apiKeyId)) {
             if (budget.asset == asset) {
                 return budget;
@@ -52,15 +52,15 @@ final class Budgets {
         return null;
     }
 
-    int countOf(final long apiKeyId) {
+    public int countOf(final long apiKeyId) {
         return ofKey(apiKeyId).length;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    Budget create(final Account account, final long apiKeyId, final Asset asset) {
+    public Budget create(final Account account, final long apiKeyId, final Asset asset) {
         final Budget[] before = ofKey(apiKeyId);
         final Budget budget = new Budget(this, apiKeyId, account, asset);
         budget.snapshotNumber = barrier.number;
@@ -71,7 +71,7 @@ final class Budgets {
     }
 
     /** Removes all of a key's limits and detaches its open orders from them. */
-    void lift(final Account account, final long apiKeyId) {
+    public void lift(final Account account, final long apiKeyId) {
         final Budget[] own = byKey.remove(apiKeyId);
         if (own == null) {
             return;
@@ -97,7 +97,7 @@ final class Budgets {
     }
 
     /** Writes one event for each changed budget. Called at the end of a command. */
-    void announce(final SpendingEvents events) {
+    public void announce(final SpendingEvents events) {
         if (!touched.isEmpty()) {
             announceTouched(events);
         }
@@ -117,14 +117,14 @@ final class Budgets {
     }
 
     /** Returns a new list of all budgets, sorted by key and asset. */
-    List<Budget> sorted() {
+    public List<Budget> sorted() {
         return byKey.values().stream()
                 .flatMap(Arrays::stream)
                 .sorted(BY_KEY_AND_ASSET)
                 .toList();
     }
 
-    Budget[] ofKey(final long apiKeyId) {
+    public Budget[] ofKey(final long apiKeyId) {
         final Budget[] own = byKey.get(apiKeyId);
         return own == null ? NONE : own;
     }

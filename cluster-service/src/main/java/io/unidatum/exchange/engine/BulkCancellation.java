@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  * cancel for all accounts. From encoding version 11 on, a large set is left to a {@link Purge} in each of its
  * instruments, so that no log entry holds up the other instruments for long.
  */
-final class BulkCancellation {
+public final class BulkCancellation {
     private final ExchangeState state;
     private final Purges purges;
     private final OrderExecution execution;
@@ -18,7 +18,7 @@ final class BulkCancellation {
 
     private int expiredInRun;
 
-    BulkCancellation(final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
+    public BulkCancellation(final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
         this.state = state;
         this.purges = state.purges;
         this.execution = execution;
@@ -26,7 +26,7 @@ final class BulkCancellation {
     }
 
     /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
-    void expire(final EngineOrder order) {
+    public void expire(final EngineOrder order) {
         if (expiryRun != state.commandNumber) {
             expiryRun = state.commandNumber;
             expiredInRun = 0;
@@ -44,7 +44,7 @@ final class BulkCancellation {
      * @param instrument null for all instruments.
      * @return the number of orders that are left to purges.
      */
-    int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
+    public int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
         final OrderSelection selection = new OrderSelection(
                 state, order -> (instrument == null || order.instrument == instrument) && sides.contains(order));
         if (!needsPurge(selection.size())) {
@@ -60,7 +60,7 @@ final class BulkCancellation {
     }
 
     /** Cancels one slice. A purge that uses up the slice goes last, so that small ones do not wait for its end. */
-    void cancelSlice() {
+    public void cancelSlice() {
         int cancelled = 0;
         while (!purges.isEmpty()) {
             final Purge purge = purges.first();

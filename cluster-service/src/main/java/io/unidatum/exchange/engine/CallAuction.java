@@ -6,7 +6,7 @@ import io.unidatum.exchange.book.Auction;
  * Uncrosses a book at the price that maximises volume. If cutting reduce-only orders leaves the book crossed, the
  * auction repeats at a new price.
  */
-final class CallAuction {
+public final class CallAuction {
     private final Auction auction = new Auction();
     private final MarketEvents events;
     private final TradeSettlement settlement;
@@ -15,7 +15,7 @@ final class CallAuction {
     private long lowest;
     private long highest;
 
-    CallAuction(
+    public CallAuction(
             final MarketEvents events,
             final TradeSettlement settlement,
             final ExchangeState state,

@@ -7,13 +7,13 @@ import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles CancelOrder, which is accepted regardless of the status of the account or the instrument. */
-final class CancelOrderHandler implements CommandHandler {
+public final class CancelOrderHandler implements CommandHandler {
 
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
     private final OrderExecution execution;
 
-    CancelOrderHandler(final ExchangeState state, final OrderExecution execution) {
+    public CancelOrderHandler(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
         this.execution = execution;
     }

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * nothing is removed if usage is above a limit. Usage counts only items that are stored in snapshots, so that a node
  * restored from a snapshot makes the same decisions as its peers.
  */
-final class CapacityRules {
+public final class CapacityRules {
     private final ExchangeState state;
 
     /** Each resource's limit minus its reserved part, indexed by the resource's ordinal. */
@@ -23,11 +23,11 @@ final class CapacityRules {
         limits(Capacity.MAXIMUM);
     }
 
-    Capacity limits() {
+    public Capacity limits() {
         return limits;
     }
 
-    void limits(final Capacity value) {
+    public void limits(final Capacity value) {
         limits = value;
         for (final Resource resource : Resource.values()) {
             unreserved[resource.ordinal()] = value.get(resource) - value.reserve(resource);
@@ -35,15 +35,15 @@ final class CapacityRules {
     }
 
     /** The part of a limit that every firm may use. */
-    long unreserved(final Resource resource) {
+    public long unreserved(final Resource resource) {
         return unreserved[resource.ordinal()];
     }
 
-    Capacity usage() {
+    public Capacity usage() {
         return Capacity.of(this::usage);
     }
 
-    long usage(final Resource resource) {
+    public long usage(final Resource resource) {
         return switch (resource) {
             case ORDERS -> state.openOrders.size();
             case ACCOUNTS -> state.accounts.size();
@@ -59,7 +59,7 @@ final class CapacityRules {
     }
 
     /** Checks that a command may add one item for an account. Operators may use the whole reserve. */
-    RejectReason checkOne(final Resource resource, final Account account, final Command command) {
+    public RejectReason checkOne(final Resource resource, final Account account, final Command command) {
         return check(resource, command.role() == Role.OPERATOR ? null : account, 1);
     }
 
@@ -69,7 +69,7 @@ final class CapacityRules {
      * @param account the account whose firm would hold them; null if no firm's share applies.
      * @param more the net change, which always passes unless it is positive.
      */
-    RejectReason check(final Resource resource, final Account account, final int more) {
+    public RejectReason check(final Resource resource, final Account account, final int more) {
         return check(resource, usage(resource), account, more);
     }
 
@@ -93,7 +93,7 @@ final class CapacityRules {
      * Checks the account's and the exchange's limits on open orders, and that there is capacity for the position and
      * the balance that a fill could create.
      */
-    RejectReason checkOrders(final Account account, final Instrument instrument, final int more) {
+    public RejectReason checkOrders(final Account account, final Instrument instrument, final int more) {
         if (!account.mayOpen(more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
@@ -105,7 +105,7 @@ final class CapacityRules {
      * Checks that there is capacity for the position and the balance that a fill could create. This is checked when the
      * order is placed, because a fill cannot be rejected.
      */
-    RejectReason checkFill(final Account account, final Instrument instrument) {
+    public RejectReason checkFill(final Account account, final Instrument instrument) {
         final RejectReason reason = checkPosition(account, instrument);
         if (reason != RejectReason.NONE || state.accounts.balanceCount() < unreserved(Resource.BALANCES)) {
             return reason;
@@ -114,7 +114,7 @@ final class CapacityRules {
     }
 
     /** Checks that the account has a position in the instrument, or that there is room for one. */
-    RejectReason checkPosition(final Account account, final Instrument instrument) {
+    public RejectReason checkPosition(final Account account, final Instrument instrument) {
         if (state.positions.size() < unreserved(Resource.POSITIONS)) {
             return RejectReason.NONE;
         }
@@ -123,7 +123,7 @@ final class CapacityRules {
     }
 
     /** Checks that the account has a balance in the asset, or that there is room for one. */
-    RejectReason checkBalance(final Account account, final Asset asset) {
+    public RejectReason checkBalance(final Account account, final Asset asset) {
         return account.holds(asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
     }
 
@@ -131,7 +131,7 @@ final class CapacityRules {
      * Checks that there is capacity for a withdrawal and for the account's daily withdrawal total, which is kept until
      * midnight even if the withdrawal ends earlier.
      */
-    RejectReason checkWithdrawal(final Account account, final Asset asset) {
+    public RejectReason checkWithdrawal(final Account account, final Asset asset) {
         final WithdrawalDays days = state.withdrawals.days;
         // Allow at least one daily total per balance, so that all balances can be withdrawn on the same day.
         final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());

@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** A 36-character, zero-padded client order id packed into words. Mutable, so that it can be reused. */
-final class ClientOrderId {
-    static final int LENGTH = NewOrderDecoder.clientOrderIdLength();
+public final class ClientOrderId {
+    public static final int LENGTH = NewOrderDecoder.clientOrderIdLength();
 
     /** The hash of the empty id, and of no other. */
     static final int NO_HASH = 0;
@@ -24,7 +24,7 @@ final class ClientOrderId {
 
     private long hashedAccount;
 
-    ClientOrderId read(final DirectBuffer buffer, final int offset) {
+    public ClientOrderId read(final DirectBuffer buffer, final int offset) {
         w0 = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
         w1 = buffer.getLong(offset + 8, ByteOrder.LITTLE_ENDIAN);
         w2 = buffer.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN);
@@ -34,7 +34,7 @@ final class ClientOrderId {
         return this;
     }
 
-    ClientOrderId read(final byte[] bytes, final int index) {
+    public ClientOrderId read(final byte[] bytes, final int index) {
         w0 = LittleEndian.getLong(bytes, index);
         w1 = LittleEndian.getLong(bytes, index + 8);
         w2 = LittleEndian.getLong(bytes, index + 16);
@@ -44,7 +44,7 @@ final class ClientOrderId {
         return this;
     }
 
-    void write(final MutableDirectBuffer buffer, final int offset) {
+    public void write(final MutableDirectBuffer buffer, final int offset) {
         buffer.putLong(offset, w0, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(offset + 8, w1, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(offset + 16, w2, ByteOrder.LITTLE_ENDIAN);
@@ -52,7 +52,7 @@ final class ClientOrderId {
         buffer.putInt(offset + 32, w4, ByteOrder.LITTLE_ENDIAN);
     }
 
-    void write(final byte[] bytes, final int index) {
+    public void write(final byte[] bytes, final int index) {
         LittleEndian.putLong(bytes, index, w0);
         LittleEndian.putLong(bytes, index + 8, w1);
         LittleEndian.putLong(bytes, index + 16, w2);
@@ -61,7 +61,7 @@ final class ClientOrderId {
     }
 
     /** Gives this id to an order that already has its account. */
-    void copyTo(final AcceptedOrder order, final KeyedHash hashing) {
+    public void copyTo(final AcceptedOrder order, final KeyedHash hashing) {
         order.clientId0 = w0;
         order.clientId1 = w1;
         order.clientId2 = w2;
@@ -70,7 +70,7 @@ final class ClientOrderId {
         order.clientHash = hash(hashing, order.account.id);
     }
 
-    ClientOrderId copyFrom(final AcceptedOrder order) {
+    public ClientOrderId copyFrom(final AcceptedOrder order) {
         w0 = order.clientId0;
         w1 = order.clientId1;
         w2 = order.clientId2;
@@ -91,7 +91,7 @@ final class ClientOrderId {
     }
 
     /** Whether the id is zero-padded printable ASCII, possibly empty. */
-    boolean isPrintable() {
+    public boolean isPrintable() {
         return (Ascii.faults(w0, w1)
                         | Ascii.faults(w1, w2)
                         | Ascii.faults(w2, w3)
@@ -101,16 +101,16 @@ final class ClientOrderId {
     }
 
     /** Whether the client supplied no id. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return (w0 | w1 | w2 | w3 | w4) == 0;
     }
 
-    boolean matches(final ClientOrderId other) {
+    public boolean matches(final ClientOrderId other) {
         return w0 == other.w0 && w1 == other.w1 && w2 == other.w2 && w3 == other.w3 && w4 == other.w4;
     }
 
     /** Returns the key of an account's order with this id in the {@link ClientOrderIndex}. */
-    int hash(final KeyedHash hashing, final long account) {
+    public int hash(final KeyedHash hashing, final long account) {
         if (hash == NO_HASH || hashedAccount != account) {
             rehash(hashing, account);
         }

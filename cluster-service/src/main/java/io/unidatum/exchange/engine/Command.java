@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
  * A flyweight over the command being executed, with its decoded headers and the location of its SBE block. The command
  * is in an array, so that the fields of the most frequent ones can be read with {@link LittleEndian}.
  */
-final class Command {
+public final class Command {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
@@ -56,7 +56,7 @@ final class Command {
      * @param source wraps an array from its beginning.
      * @return false if the command is too short, has the wrong schema, or has an account id beyond 63 bits.
      */
-    boolean read(final DirectBuffer source, final int sourceOffset, final int sourceLength, final long time) {
+    public boolean read(final DirectBuffer source, final int sourceOffset, final int sourceLength, final long time) {
         buffer = source;
         bytes = source.byteArray();
         offset = sourceOffset;
@@ -90,7 +90,7 @@ final class Command {
     }
 
     /** Clears the command, so that events initiated by the exchange itself have an all-zero origin. */
-    void clear(final long time) {
+    public void clear(final long time) {
         templateId = 0;
         requestIdHigh = 0;
         requestIdLow = 0;
@@ -106,7 +106,7 @@ final class Command {
      *
      * @return false if it contains no command that can be tested.
      */
-    boolean openTest() {
+    public boolean openTest() {
         if (tailLength() < HEADER_END) {
             return false;
         }
@@ -129,7 +129,7 @@ final class Command {
      * Determines how a command of a group is identified. A signed command always goes through the request store, which
      * is what prevents the replay of its signature.
      */
-    void identifyInGroup(final long epoch, final long number, final boolean isMarked) {
+    public void identifyInGroup(final long epoch, final long number, final boolean isMarked) {
         if (CommandProof.isNeeded(templateId, account)) {
             return;
         }
@@ -142,39 +142,39 @@ final class Command {
         }
     }
 
-    CommandIdentity identity() {
+    public CommandIdentity identity() {
         return identity;
     }
 
     /** Whether the handler must stop after its checks, and change nothing. */
-    boolean isTest() {
+    public boolean isTest() {
         return isTest;
     }
 
     /** Whether a well-formed command is one that no limit may refuse. */
-    boolean reducesRisk() {
+    public boolean reducesRisk() {
         return RiskReduction.appliesTo(buffer, offset);
     }
 
     /** Hashes all bytes except validUntil, which a sender may extend when it retries. */
-    long contentHash() {
+    public long contentHash() {
         final long hash = ChainHash.extend(ChainHash.INITIAL, buffer, offset, VALID_UNTIL);
         return ChainHash.extend(hash, buffer, offset + VALID_UNTIL_END, length - VALID_UNTIL_END);
     }
 
     /** Whether the command ends with its fixed-length block. */
-    boolean isFixed() {
+    public boolean isFixed() {
         return blockLength == length - BLOCK;
     }
 
     /** Whether the block is followed by exactly one complete group, with entries of at least the given length. */
-    boolean hasWholeGroup(final int entryLength) {
+    public boolean hasWholeGroup(final int entryLength) {
         final int room = tailLength() - GroupSizeEncodingDecoder.ENCODED_LENGTH;
         return room >= 0 && tailWord(0) >= entryLength && room == tailWord(0) * tailWord(1);
     }
 
     /** Excludes a trailing signature, if there is one, from the command's length. */
-    void stripProof() {
+    public void stripProof() {
         if (tailLength() == CommandProof.LENGTH && CommandProof.isNeeded(templateId, account)) {
             length -= CommandProof.LENGTH;
             hasProof = true;
@@ -182,108 +182,108 @@ final class Command {
     }
 
     /** Whether the command carried a valid signature by this key. */
-    boolean isProvenBy(final PrincipalKey sender, final SenderCheck senders) {
+    public boolean isProvenBy(final PrincipalKey sender, final SenderCheck senders) {
         return hasProof && senders.isGenuine(sender, buffer, offset, length);
     }
 
-    DirectBuffer buffer() {
+    public DirectBuffer buffer() {
         return buffer;
     }
 
     /** The array of the {@link #buffer}, with the same offsets. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
     /** The buffer offset of the fixed-length block. */
-    int blockOffset() {
+    public int blockOffset() {
         return offset + BLOCK;
     }
 
     /** The buffer offset of the data after the block. */
-    int tailOffset() {
+    public int tailOffset() {
         return offset + BLOCK + blockLength;
     }
 
     /** The length of the data after the block. */
-    int tailLength() {
+    public int tailLength() {
         return length - BLOCK - blockLength;
     }
 
     /** Reads an unsigned 16-bit word from the data after the block. */
-    int tailWord(final int index) {
+    public int tailWord(final int index) {
         return buffer.getShort(tailOffset() + index * Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
     }
 
-    int templateId() {
+    public int templateId() {
         return templateId;
     }
 
-    int blockLength() {
+    public int blockLength() {
         return blockLength;
     }
 
-    int version() {
+    public int version() {
         return version;
     }
 
     /** Returns the schema version to decode with: 0 if the block is shorter than in version 1, else the header's. */
-    int version(final int blockLengthOfVersion1) {
+    public int version(final int blockLengthOfVersion1) {
         return blockLength < blockLengthOfVersion1 ? 0 : version;
     }
 
-    long requestIdHigh() {
+    public long requestIdHigh() {
         return requestIdHigh;
     }
 
-    long requestIdLow() {
+    public long requestIdLow() {
         return requestIdLow;
     }
 
-    long account() {
+    public long account() {
         return account;
     }
 
-    long actor() {
+    public long actor() {
         return actor;
     }
 
     /** The logical connection on which the command arrived; 0 for none. */
-    long connectionId() {
+    public long connectionId() {
         return connectionId;
     }
 
-    long validUntil() {
+    public long validUntil() {
         return validUntil;
     }
 
     /** The cluster time of the command, in nanoseconds. */
-    long now() {
+    public long now() {
         return now;
     }
 
     /** The cluster session on which the command arrived. It does not identify the sender. */
-    long clusterSessionId() {
+    public long clusterSessionId() {
         return clusterSessionId;
     }
 
     /** The authenticated key of that session. */
-    PrincipalKey principal() {
+    public PrincipalKey principal() {
         return principal;
     }
 
     /** Sets the session for all commands of a log entry. */
-    void session(final long id, final PrincipalKey key) {
+    public void session(final long id, final PrincipalKey key) {
         clusterSessionId = id;
         principal = key;
     }
 
     /** The role of the key that sent the command, once that has been checked; null if it has none. */
-    Role role() {
+    public Role role() {
         return role;
     }
 
-    void role(final Role value) {
+    public void role(final Role value) {
         role = value;
     }
 }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Takes one command through the checks that all commands share, recognises a retry, and runs its handler. */
-final class CommandExecutor {
+public final class CommandExecutor {
     private final ExchangeState state;
     private final JournalFramer framer;
     private final CommandRouter router;
@@ -17,7 +17,7 @@ final class CommandExecutor {
     private final TriggerCascade cascade;
     private final SpendingEvents spendingEvents;
 
-    CommandExecutor(
+    public CommandExecutor(
             final ExchangeState state,
             final JournalFramer framer,
             final CommandRouter router,
@@ -34,7 +34,7 @@ final class CommandExecutor {
     }
 
     /** Executes a command whose headers have been read, and leaves the result in an outcome that has been reset. */
-    void execute(final Command command, final Outcome outcome) {
+    public void execute(final Command command, final Outcome outcome) {
         if (command.identity() != CommandIdentity.CLIENT_NUMBER) {
             checkAndRun(command, outcome);
             return;
@@ -57,7 +57,7 @@ final class CommandExecutor {
     }
 
     /** Ends the events of a command or a scheduled action. */
-    void endEvents() {
+    public void endEvents() {
         state.budgets.announce(spendingEvents);
         framer.end();
     }

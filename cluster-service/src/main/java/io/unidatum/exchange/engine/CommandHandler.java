@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Executes one type of command. */
-interface CommandHandler {
+public interface CommandHandler {
     /**
      * Executes a command that is well formed, authorised, unexpired and not a duplicate.
      *

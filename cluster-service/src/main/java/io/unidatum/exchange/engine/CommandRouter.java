@@ -52,7 +52,7 @@ import io.unidatum.exchange.sbe.order.TransferDecoder;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Maps each command type to its handler, its minimum block length and the roles that may send it. */
-final class CommandRouter {
+public final class CommandRouter {
     private static final int MAX_TEMPLATE_ID = 63;
     private static final int OPERATOR = 1 << Role.OPERATOR.value();
     private static final int GATEWAY = 1 << Role.GATEWAY.value();
@@ -71,7 +71,7 @@ final class CommandRouter {
     private final DueWork dueWork;
     private final BulkCancellation bulkCancellation;
 
-    CommandRouter(
+    public CommandRouter(
             final ExchangeState state,
             final JournalFramer framer,
             final OriginWriter origin,
@@ -173,7 +173,7 @@ final class CommandRouter {
     }
 
     /** Whether the command type is known, its block is long enough, and any data after the block is valid. */
-    boolean isWellFormed(final Command command) {
+    public boolean isWellFormed(final Command command) {
         final int templateId = command.templateId();
         return templateId <= MAX_TEMPLATE_ID
                 && routes[templateId] != null
@@ -210,12 +210,12 @@ final class CommandRouter {
      * remembered, because builds before version 3 rejected unknown commands as malformed and remembered nothing.
      * Commands of version 2 are instead rejected by their handlers, and those rejections are remembered.
      */
-    boolean isDormant(final Command command) {
+    public boolean isDormant(final Command command) {
         return state.encodingVersion < routes[command.templateId()].encodingVersion() && state.initialised;
     }
 
     /** Runs the handler of a well-formed command. */
-    RejectReason handle(final Command command, final Outcome outcome) {
+    public RejectReason handle(final Command command, final Outcome outcome) {
         if (command.connectionId() != 0 && wouldOutliveConnection(command)) {
             return RejectReason.UNKNOWN_CONNECTION;
         }
@@ -245,21 +245,21 @@ final class CommandRouter {
         return genesis.operatorKey(command);
     }
 
-    ConnectionWatch connectionWatch() {
+    public ConnectionWatch connectionWatch() {
         return connectionWatch;
     }
 
     /** Extends dead-man timers and connection grace periods by the time that the cluster had no leader. */
-    void prolong(final long gapNs) {
+    public void prolong(final long gapNs) {
         deadManTimer.prolong(gapNs);
         connectionWatch.prolong(gapNs);
     }
 
-    DueWork dueWork() {
+    public DueWork dueWork() {
         return dueWork;
     }
 
-    BulkCancellation bulkCancellation() {
+    public BulkCancellation bulkCancellation() {
         return bulkCancellation;
     }
 

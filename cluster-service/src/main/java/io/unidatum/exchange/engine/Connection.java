@@ -1,21 +1,21 @@
 package io.unidatum.exchange.engine;
 
 /** A logical connection that is subject to cancel-on-disconnect. */
-final class Connection implements Timed {
-    final Account account;
+public final class Connection implements Timed {
+    public final Account account;
     /** The connection id, treated as unsigned. */
-    final long id;
+    public final long id;
     /** The client session that currently owns the connection. */
-    long sessionId;
+    public long sessionId;
 
-    long gracePeriodNs;
+    public long gracePeriodNs;
     /** The cluster session through which the connection was opened. */
-    long clusterSessionId;
+    public long clusterSessionId;
     /** The cluster time (ns) at which the orders of a lost connection are cancelled; 0 if it is not lost. */
-    long deadline;
+    public long deadline;
 
     /** The account's next connection, in order of unsigned id. */
-    Connection next;
+    public Connection next;
 
     private int heapIndex = NOT_TIMED;
 
@@ -24,7 +24,7 @@ final class Connection implements Timed {
         this.id = id;
     }
 
-    boolean isLost() {
+    public boolean isLost() {
         return deadline != 0;
     }
 

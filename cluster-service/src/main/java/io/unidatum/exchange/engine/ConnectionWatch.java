@@ -3,19 +3,19 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /** Implements cancel-on-disconnect by tracking when connections are opened, lost and closed. */
-final class ConnectionWatch {
+public final class ConnectionWatch {
     private final ExchangeState state;
     private final ProtectionEvents events;
     private final MassCancellation cancellation;
 
-    ConnectionWatch(final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
+    public ConnectionWatch(final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;
     }
 
     /** Opens a connection, or resumes it for another session. */
-    void open(
+    public void open(
             final Account account,
             final long id,
             final long sessionId,
@@ -35,7 +35,7 @@ final class ConnectionWatch {
     }
 
     /** Starts or restarts a connection's grace period. A connection without one is closed immediately. */
-    void lose(final Connection connection, final long now) {
+    public void lose(final Connection connection, final long now) {
         lose(connection, connection.gracePeriodNs, now);
     }
 
@@ -51,7 +51,7 @@ final class ConnectionWatch {
     }
 
     /** Extends the grace periods of lost connections by the time that the cluster had no leader. */
-    void prolong(final long gapNs) {
+    public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
             final Connection connection = (Connection) timed;
             state.barrier.preserve(connection.account);
@@ -62,7 +62,7 @@ final class ConnectionWatch {
     }
 
     /** Ends a connection and cancels its orders. */
-    void close(final Connection connection) {
+    public void close(final Connection connection) {
         state.deadlines.connections.remove(connection);
         state.connections.close(connection);
         connection.deadline = 0;
@@ -71,7 +71,7 @@ final class ConnectionWatch {
     }
 
     /** Closes a connection whose grace period has expired. */
-    void onDue(final Connection connection, final long now) {
+    public void onDue(final Connection connection, final long now) {
         close(connection);
     }
 
@@ -80,7 +80,7 @@ final class ConnectionWatch {
      * because a restarted leader closes all sessions. From encoding version 4, a minimum grace period therefore gives
      * the gateway time to reconnect and resume them, even if their own grace period is shorter or zero.
      */
-    void onSessionClosed(final long clusterSessionId, final long now) {
+    public void onSessionClosed(final long clusterSessionId, final long now) {
         final long graceNs = state.knowsVersion4() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
         for (final Connection connection : state.connections.ofSession(clusterSessionId)) {
             if (!connection.isLost()) {

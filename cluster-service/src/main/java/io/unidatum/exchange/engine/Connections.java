@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** The open and lost connections, indexed by account and by cluster session. */
-final class Connections {
+public final class Connections {
     private static final Comparator<Connection> BY_ACCOUNT_AND_ID =
             Comparator.comparingLong(Connection::timedId).thenComparingLong(Connection::timedSubId);
 
@@ -18,7 +18,7 @@ final class Connections {
     }
 
     /** Finds an account's connection; null if it is not open. */
-    Connection get(final Account account, final long id) {
+    public Connection get(final Account account, final long id) {
         Connection connection = account.firstConnection;
         while (connection != null && connection.id != id) {
             connection = connection.next;
@@ -27,13 +27,13 @@ final class Connections {
     }
 
     /** Makes an order belong to a connection, or to none if that is not open or the order is to outlast it. */
-    void assign(final EngineOrder order, final long id) {
+    public void assign(final EngineOrder order, final long id) {
         final boolean isWatched = id != 0 && !order.has(OrderFlag.KEEP_ON_DISCONNECT) && get(order.account, id) != null;
         order.connectionId = isWatched ? id : 0;
     }
 
     /** Whether the account has the maximum number of connections. */
-    boolean isFull(final Account account) {
+    public boolean isFull(final Account account) {
         return countOf(account) >= EngineLimits.MAX_CONNECTIONS_PER_ACCOUNT;
     }
 
@@ -46,7 +46,7 @@ final class Connections {
     }
 
     /** Adds a connection, which must not already exist. */
-    Connection open(final Account account, final long id, final long clusterSessionId) {
+    public Connection open(final Account account, final long id, final long clusterSessionId) {
         final Connection opened = new Connection(account, id);
         Connection before = null;
         Connection after = account.firstConnection;
@@ -65,12 +65,12 @@ final class Connections {
         return opened;
     }
 
-    void move(final Connection connection, final long clusterSessionId) {
+    public void move(final Connection connection, final long clusterSessionId) {
         detach(connection);
         attach(connection, clusterSessionId);
     }
 
-    void close(final Connection connection) {
+    public void close(final Connection connection) {
         final Account account = connection.account;
         if (account.firstConnection == connection) {
             account.firstConnection = connection.next;
@@ -86,7 +86,7 @@ final class Connections {
     }
 
     /** Connections opened through a session by account, then id, in a new list. */
-    List<Connection> ofSession(final long clusterSessionId) {
+    public List<Connection> ofSession(final long clusterSessionId) {
         final TreeSet<Connection> connections = bySession.get(clusterSessionId);
         return connections == null ? List.of() : List.copyOf(connections);
     }

@@ -6,12 +6,13 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-final class CreateAccountHandler implements CommandHandler {
+/** Handles CreateAccount, which opens a customer's account. */
+public final class CreateAccountHandler implements CommandHandler {
     private final CreateAccountDecoder decoder = new CreateAccountDecoder();
     private final ExchangeState state;
     private final AccountEvents events;
 
-    CreateAccountHandler(final ExchangeState state, final AccountEvents events) {
+    public CreateAccountHandler(final ExchangeState state, final AccountEvents events) {
         this.state = state;
         this.events = events;
     }

@@ -3,12 +3,13 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-final class CreateAssetHandler implements CommandHandler {
+/** Handles CreateAsset, which adds an asset to the registry. */
+public final class CreateAssetHandler implements CommandHandler {
     private final CreateAssetDecoder decoder = new CreateAssetDecoder();
     private final ExchangeState state;
     private final AdminEvents events;
 
-    CreateAssetHandler(final ExchangeState state, final AdminEvents events) {
+    public CreateAssetHandler(final ExchangeState state, final AdminEvents events) {
         this.state = state;
         this.events = events;
     }

@@ -5,7 +5,8 @@ import io.unidatum.exchange.sbe.order.CreateInstrumentDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.concurrent.UnsafeBuffer;
 
-final class CreateInstrumentHandler implements CommandHandler {
+/** Handles CreateInstrument, which adds an instrument with an empty book. */
+public final class CreateInstrumentHandler implements CommandHandler {
     private static final int SYMBOL_LENGTH = CreateInstrumentDecoder.symbolLength();
 
     private final CreateInstrumentDecoder decoder = new CreateInstrumentDecoder();
@@ -13,7 +14,7 @@ final class CreateInstrumentHandler implements CommandHandler {
     private final AdminEvents events;
     private final MatchListener<EngineOrder> matchListener;
 
-    CreateInstrumentHandler(
+    public CreateInstrumentHandler(
             final ExchangeState state, final AdminEvents events, final MatchListener<EngineOrder> matchListener) {
         this.state = state;
         this.events = events;

@@ -4,15 +4,15 @@ package io.unidatum.exchange.engine;
  * Applies the firm's current fee rates to an order that is enlarged. Otherwise a customer could keep enlarging one open
  * order to trade unlimited volume at rates that no longer apply, such as those of an expired promotion.
  */
-final class CurrentRates {
+public final class CurrentRates {
     private final ExchangeState state;
 
-    CurrentRates(final ExchangeState state) {
+    public CurrentRates(final ExchangeState state) {
         this.state = state;
     }
 
     /** Returns the hold that an open order would need at a new price and open quantity, including any rate change. */
-    long holdFor(final EngineOrder order, final long ticks, final long lots) {
+    public long holdFor(final EngineOrder order, final long ticks, final long lots) {
         if (!isRepriced(order, lots)) {
             return order.holdFor(ticks, lots);
         }
@@ -25,7 +25,7 @@ final class CurrentRates {
     }
 
     /** Updates the rates if the order grows. Call before changing its open quantity at the owner's request. */
-    void beforeResize(final EngineOrder order, final long lots) {
+    public void beforeResize(final EngineOrder order, final long lots) {
         if (isRepriced(order, lots)) {
             final Account master = order.account.master;
             order.changeRates(

@@ -7,7 +7,7 @@ import java.util.Comparator;
  * A min-heap of items ordered by deadline and then by id. Items store their heap index, so any of them can be
  * rescheduled or removed in logarithmic time. Allocates only to grow.
  */
-final class DeadlineHeap<T extends Timed> {
+public final class DeadlineHeap<T extends Timed> {
     private static final int INITIAL_CAPACITY = 8;
 
     private final Runnable onFirstTimeChanged;
@@ -19,27 +19,27 @@ final class DeadlineHeap<T extends Timed> {
         this.onFirstTimeChanged = onFirstTimeChanged;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /** The cluster time, in ns, at which the first item is due; {@link Deadlines#NEVER} if there is none. */
-    long firstTime() {
+    public long firstTime() {
         return size == 0 ? Deadlines.NEVER : times[0];
     }
 
     /** The cluster time, in ns, at which an item is due; {@link Deadlines#NEVER} if it is not in the heap. */
-    long time(final T item) {
+    public long time(final T item) {
         return item.heapIndex() == Timed.NOT_TIMED ? Deadlines.NEVER : times[item.heapIndex()];
     }
 
     /** The item that is due first; null if there is none. */
-    Timed first() {
+    public Timed first() {
         return items[0];
     }
 
     /** Schedules or reschedules an item. */
-    void set(final T item, final long time) {
+    public void set(final T item, final long time) {
         final long before = firstTime();
         int index = item.heapIndex();
         if (index == Timed.NOT_TIMED) {
@@ -56,7 +56,7 @@ final class DeadlineHeap<T extends Timed> {
     }
 
     /** Removes an item if it is present. */
-    void remove(final T item) {
+    public void remove(final T item) {
         final int index = item.heapIndex();
         if (index != Timed.NOT_TIMED) {
             final long before = firstTime();
@@ -67,7 +67,7 @@ final class DeadlineHeap<T extends Timed> {
 
     /** Removes and returns the first item if it is due; null if none is. */
     @SuppressWarnings("unchecked")
-    T takeDue(final long now) {
+    public T takeDue(final long now) {
         if (size == 0 || times[0] > now) {
             return null;
         }
@@ -77,7 +77,7 @@ final class DeadlineHeap<T extends Timed> {
     }
 
     /** Returns a new array of all items sorted by id, which is independent of insertion order. */
-    Timed[] byId() {
+    public Timed[] byId() {
         final Timed[] sorted = Arrays.copyOf(items, size);
         Arrays.sort(sorted, Comparator.comparingLong(Timed::timedId).thenComparingLong(Timed::timedSubId));
         return sorted;

@@ -4,30 +4,30 @@ package io.unidatum.exchange.engine;
  * All scheduled actions of the exchange, ordered by deadline. The heaps are derived from the state and are not stored
  * in snapshots: restoring an order, account or instrument schedules its deadline again.
  */
-final class Deadlines {
+public final class Deadlines {
     /** The sentinel for no deadline. */
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
-    final DeadlineHeap<Expiries> expiries = new DeadlineHeap<>(this::refresh);
-    final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this::refresh);
-    final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this::refresh);
-    final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this::refresh);
-    final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<Expiries> expiries = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this::refresh);
 
     private long next = NEVER;
 
     /** The cluster time, in ns, of the earliest deadline of all; {@link #NEVER} if nothing is due. */
-    long next() {
+    public long next() {
         return next;
     }
 
     /** Whether any dead-man timer or connection grace period is running. */
-    boolean awaitsClients() {
+    public boolean awaitsClients() {
         return deadManTimers.size() + connections.size() != 0;
     }
 
     /** Schedules the expiry of an order that has an expiry time. */
-    void addExpiry(final EngineOrder order) {
+    public void addExpiry(final EngineOrder order) {
         final Expiries own = order.instrument.expiries;
         own.orders.set(order, order.expireTime);
         if (own.first() == order) {
@@ -36,7 +36,7 @@ final class Deadlines {
     }
 
     /** Removes an order's expiry if it is scheduled. */
-    void removeExpiry(final EngineOrder order) {
+    public void removeExpiry(final EngineOrder order) {
         final Expiries own = order.instrument.expiries;
         final boolean wasFirst = own.first() == order;
         own.orders.remove(order);

@@ -11,13 +11,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * stores all of them. The command therefore carries the sequence up to which the sender has searched the ledger for a
  * duplicate, and that search must cover every id that the cluster has evicted.
  */
-final class DepositHandler implements CommandHandler {
+public final class DepositHandler implements CommandHandler {
     private final DepositDecoder decoder = new DepositDecoder();
     private final ExchangeState state;
     private final JournalFramer framer;
     private final AccountEvents events;
 
-    DepositHandler(final ExchangeState state, final JournalFramer framer, final AccountEvents events) {
+    public DepositHandler(final ExchangeState state, final JournalFramer framer, final AccountEvents events) {
         this.state = state;
         this.framer = framer;
         this.events = events;

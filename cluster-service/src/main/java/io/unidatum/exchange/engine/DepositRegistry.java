@@ -10,9 +10,9 @@ import java.util.stream.Stream;
  * The ids of recent deposits, oldest first. Records are appended to chunks and never overwritten, so an {@link Image}
  * can share the chunks.
  */
-final class DepositRegistry {
+public final class DepositRegistry {
     /** The index of the sequence in a record. The four words of the id precede it. */
-    static final int SEQUENCE = 4;
+    public static final int SEQUENCE = 4;
 
     private static final int WORDS = SEQUENCE + 1;
     private static final int CHUNK_RECORDS = 1024;
@@ -24,16 +24,16 @@ final class DepositRegistry {
     private static final int MAX_FORGOTTEN_AT_ONCE = 64;
 
     /** The records at one moment. Later changes to the registry do not affect it. */
-    record Image(List<long[]> chunks, int first, int size) {
+    public record Image(List<long[]> chunks, int first, int size) {
         /** Copies of the records, oldest first. */
-        Stream<long[]> inOrder() {
+        public Stream<long[]> inOrder() {
             return IntStream.range(first, first + size)
                     .mapToObj(place ->
                             Arrays.copyOfRange(chunks.get(place / CHUNK_RECORDS), start(place), start(place) + WORDS));
         }
 
         /** Copies of the records, in the unsigned lexicographic order of their ids. */
-        Stream<long[]> byId() {
+        public Stream<long[]> byId() {
             return inOrder().sorted(Arrays::compareUnsigned);
         }
     }
@@ -49,20 +49,20 @@ final class DepositRegistry {
 
     private long forgottenSequence;
 
-    int size() {
+    public int size() {
         return index.size();
     }
 
     /** The sequence of the newest deposit whose id has been forgotten; 0 if there is none. */
-    long forgottenSequence() {
+    public long forgottenSequence() {
         return forgottenSequence;
     }
 
-    void forgottenSequence(final long sequence) {
+    public void forgottenSequence(final long sequence) {
         forgottenSequence = sequence;
     }
 
-    boolean contains(final long w0, final long w1, final long w2, final long w3) {
+    public boolean contains(final long w0, final long w1, final long w2, final long w3) {
         final int hash = Hashing.mix(w0, w1, w2, w3);
         for (int slot = index.first(hash); slot != HashIndex.NONE; slot = index.next(slot, hash)) {
             final int place = index.number(slot) - baseNumber & NUMBER_MASK;
@@ -75,7 +75,7 @@ final class DepositRegistry {
         return false;
     }
 
-    void add(final long w0, final long w1, final long w2, final long w3, final long sequence) {
+    public void add(final long w0, final long w1, final long w2, final long w3, final long sequence) {
         final int place = first + size();
         if (place == chunks.size() * CHUNK_RECORDS) {
             chunks.add(new long[CHUNK_RECORDS * WORDS]);
@@ -91,7 +91,7 @@ final class DepositRegistry {
     }
 
     /** Evicts the oldest ids while their number exceeds the limit. Ids that the ledger has not stored yet are kept. */
-    void trim(final long limit, final long ledgerSequence) {
+    public void trim(final long limit, final long ledgerSequence) {
         for (int i = 0; i < MAX_FORGOTTEN_AT_ONCE && size() > limit; i++) {
             if (chunks.get(0)[start(first) + SEQUENCE] > ledgerSequence) {
                 return;
@@ -104,7 +104,7 @@ final class DepositRegistry {
      * Sorts the records by id and assigns the same sequence to all of them. Snapshots before encoding version 10 store
      * neither the order nor the sequences of the records, so these can differ between nodes until this is called.
      */
-    void resequence(final long sequence) {
+    public void resequence(final long sequence) {
         final Image before = image();
         chunks.clear();
         index = new HashIndex();
@@ -112,7 +112,7 @@ final class DepositRegistry {
         before.byId().forEachOrdered(id -> add(id[0], id[1], id[2], id[3], sequence));
     }
 
-    Image image() {
+    public Image image() {
         return new Image(List.copyOf(chunks), first, size());
     }
 

@@ -5,19 +5,19 @@ package io.unidatum.exchange.engine;
  * recognised and divided by multiplying with its inverse modulo 2<sup>64</sup> (Granlund and Montgomery, "Division by
  * Invariant Integers using Multiplication", section 9).
  */
-final class Divisor {
+public final class Divisor {
     /** Each step of Newton's iteration doubles the number of correct bits, of which there are three at first. */
     private static final int NEWTON_STEPS = 5;
 
     /** The greatest quotient of any amount: more units than this exceed 63 bits. */
-    final long maxQuotient;
+    public final long maxQuotient;
 
     private final long size;
     private final long inverseOfOddPart;
     private final int trailingZeros;
 
     /** The size must be positive. */
-    Divisor(final long size) {
+    public Divisor(final long size) {
         this.size = size;
         maxQuotient = Long.MAX_VALUE / size;
         trailingZeros = Long.numberOfTrailingZeros(size);
@@ -30,12 +30,12 @@ final class Divisor {
     }
 
     /** Whether a value is a non-negative multiple of the size. */
-    boolean divides(final long value) {
+    public boolean divides(final long value) {
         return isQuotient(exactQuotient(value));
     }
 
     /** Returns {@code value / size} for any value, quickly if the size {@link #divides} it. */
-    long divide(final long value) {
+    public long divide(final long value) {
         final long quotient = exactQuotient(value);
         return isQuotient(quotient) ? quotient : value / size;
     }

@@ -4,10 +4,10 @@ package io.unidatum.exchange.engine;
  * Runs all scheduled actions that are due. Orders expire first, so that an expired order cannot trade. They are
  * followed by dead-man timers, connection grace periods, instrument status changes and fee tier reviews.
  */
-final class DueWork {
+public final class DueWork {
     /** The action to run when an item's deadline is reached. */
     @FunctionalInterface
-    interface Action<T> {
+    public interface Action<T> {
         /** Called after the due item has been removed from its heap. */
         void onDue(T item, long now);
     }
@@ -20,7 +20,7 @@ final class DueWork {
     private final Action<Instrument> instrumentStatus;
     private final Action<FirmVolume> tierReview;
 
-    DueWork(
+    public DueWork(
             final Deadlines deadlines,
             final SnapshotBarrier barrier,
             final Action<Expiries> orderExpiry,
@@ -37,7 +37,7 @@ final class DueWork {
         this.tierReview = tierReview;
     }
 
-    void apply(final long now) {
+    public void apply(final long now) {
         while (deadlines.next() <= now) {
             apply(deadlines.expiries, orderExpiry, now);
             apply(deadlines.deadManTimers, deadManTimer, now);

@@ -9,13 +9,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles EndWithdrawal. On completion, the amount and the network fee leave the exchange, and the house keeps the rest
  * of the fee. On failure, the hold is released. The command is also accepted for blocked accounts.
  */
-final class EndWithdrawalHandler implements CommandHandler {
+public final class EndWithdrawalHandler implements CommandHandler {
     private final EndWithdrawalDecoder decoder = new EndWithdrawalDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final WithdrawalEvents events;
 
-    EndWithdrawalHandler(final ExchangeState state, final WithdrawalEvents events) {
+    public EndWithdrawalHandler(final ExchangeState state, final WithdrawalEvents events) {
         this.state = state;
         this.events = events;
     }

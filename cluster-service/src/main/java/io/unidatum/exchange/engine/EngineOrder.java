@@ -14,15 +14,15 @@ import io.unidatum.exchange.sbe.common.Side;
  * in protocol units unless their name or comment states otherwise. This class holds the fields that only filled or
  * special orders use; see {@link TradingOrder}.
  */
-final class EngineOrder extends AcceptedOrder implements Timed {
+public final class EngineOrder extends AcceptedOrder implements Timed {
     private static final int BUY_CODE = Side.BUY.value();
     private static final int SELL_CODE = Side.SELL.value();
     private static final int LIMIT_CODE = OrderType.LIMIT.value();
 
     /** The notional filled as maker and as taker. Code that sets these must also set {@link #hasFills}. */
-    long makerNotional;
+    public long makerNotional;
 
-    long takerNotional;
+    public long takerNotional;
     /** The fee on all fills at the current rates. The amount actually charged is this minus {@link #feeCredit}. */
     private long fee;
     /**
@@ -31,35 +31,35 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     private long feeCredit;
 
     /** The current trigger price in ticks; 0 if there is none. */
-    long stopTicks;
+    public long stopTicks;
 
     /** The cluster time at which the order expires; 0 if it does not. */
-    long expireTime;
+    public long expireTime;
     /** The maximum cost of a market buy, including fees; 0 if the order is sized by quantity. */
-    long quoteAmount;
+    public long quoteAmount;
 
     /** The trailing distance as a price offset; 0 if it is given as a rate. */
-    long trailingOffset;
+    public long trailingOffset;
     /** The trailing distance in parts per million; 0 if it is given as an offset. */
-    int trailingRate;
+    public int trailingRate;
     /** The most favourable trade price, in ticks, since the trailing stop was accepted. */
-    long trailingPeak;
+    public long trailingPeak;
 
     /** The order's list membership; null unless it was placed in an order list. */
-    ListPart list;
+    public ListPart list;
 
     int triggerIndex = NOT_TIMED;
-    int trailingIndex = NOT_TIMED;
+    public int trailingIndex = NOT_TIMED;
     EngineOrder nextTriggered;
     EngineOrder previousTriggered;
 
     private int heapIndex = NOT_TIMED;
 
     /** This order's contribution to the open quantity of its {@link AccountPosition}. */
-    long countedLots;
+    public long countedLots;
 
     /** Creates an unpooled order, for calculations and tests. */
-    EngineOrder() {
+    public EngineOrder() {
         this(NOT_TIMED);
     }
 
@@ -83,11 +83,11 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Returns the order's current location, or null while it is being executed. */
-    OrderPlace place() {
+    public OrderPlace place() {
         return isResting() ? OrderPlace.BOOK : waitingPlace;
     }
 
-    boolean has(final int flag) {
+    public boolean has(final int flag) {
         return (flags & flag) != 0;
     }
 
@@ -95,37 +95,37 @@ final class EngineOrder extends AcceptedOrder implements Timed {
      * Whether this is a market order, or becomes one when triggered. Such an order has a protection price and never
      * rests.
      */
-    boolean isMarket() {
+    public boolean isMarket() {
         return !isLimit() && !OrderTypes.hasLimitPrice(type());
     }
 
     /** Whether the order's type has a trigger. */
-    boolean isConditional() {
+    public boolean isConditional() {
         return !isLimit() && OrderTypes.isConditional(type());
     }
 
     /** Whether the order's type is LIMIT, as that of most orders is. */
-    boolean isLimit() {
+    public boolean isLimit() {
         return typeCode == LIMIT_CODE;
     }
 
     /** Whether this is the stop leg of an OCO pair. The first leg carries the hold and open quantity for both. */
-    boolean isSecondLeg() {
+    public boolean isSecondLeg() {
         return linked != null && linked.id < id;
     }
 
     /** The order that holds the funds for this one: itself, or the first leg of its pair. */
-    EngineOrder holder() {
+    public EngineOrder holder() {
         return isSecondLeg() ? linked : this;
     }
 
     /** Whether this accepted order waits, or has waited, for the entry of its list. */
-    boolean isExit() {
+    public boolean isExit() {
         return list != null && list.type != ListType.OCO && id != list.listId;
     }
 
     /** The open entry that can still enlarge this exit; null if there is none. */
-    EngineOrder openEntry() {
+    public EngineOrder openEntry() {
         return !special || list == null ? null : holder().list.entry;
     }
 
@@ -133,17 +133,17 @@ final class EngineOrder extends AcceptedOrder implements Timed {
      * Whether market-maker protection applies to this order. It applies to the orders of a mass quote and to standalone
      * post-only orders.
      */
-    boolean isQuote() {
+    public boolean isQuote() {
         return has(OrderFlag.MASS_QUOTE | OrderFlag.POST_ONLY) && isLimit() && linked == null && list == null;
     }
 
     /** Whether this order is linked to another open order, as an OCO leg, an entry or an exit. */
-    boolean isTied() {
+    public boolean isTied() {
         return linked != null || special && list != null && (list.entry != null || list.exit != null);
     }
 
     /** Whether the order has the reject-if-triggered flag and the last price has already reached this trigger. */
-    boolean wouldTriggerAt(final long ticks) {
+    public boolean wouldTriggerAt(final long ticks) {
         return wouldTriggerAt(ticks, instrument.ticks(instrument.lastPrice));
     }
 
@@ -151,7 +151,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
      * Whether the order has the reject-if-triggered flag and the given last price has reached the given trigger price.
      * Both prices are in ticks.
      */
-    boolean wouldTriggerAt(final long ticks, final long last) {
+    public boolean wouldTriggerAt(final long ticks, final long last) {
         return has(OrderFlag.REJECT_IF_TRIGGERED)
                 && isConditional()
                 && last != 0
@@ -159,7 +159,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Changes the price and open quantity of an order that is not resting, keeping its other book attributes. */
-    void reopen(final long ticks, final long lots) {
+    public void reopen(final long ticks, final long lots) {
         final Prevention prevention = prevention();
         final long display = display();
         final boolean guarded = isGuarded();
@@ -186,32 +186,32 @@ final class EngineOrder extends AcceptedOrder implements Timed {
         list = null;
     }
 
-    boolean isBuy() {
+    public boolean isBuy() {
         return side() == BookSide.BUY;
     }
 
     /** The order's side as encoded in messages. */
-    int sideCode() {
+    public int sideCode() {
         return isBuy() ? BUY_CODE : SELL_CODE;
     }
 
-    Side protocolSide() {
+    public Side protocolSide() {
         return isBuy() ? Side.BUY : Side.SELL;
     }
 
-    Asset heldAsset() {
+    public Asset heldAsset() {
         return isBuy() ? instrument.quote : instrument.base;
     }
 
-    long protocolPrice() {
+    public long protocolPrice() {
         return instrument.price(price());
     }
 
-    long quantity() {
+    public long quantity() {
         return instrument.quantity(quantityLots);
     }
 
-    long leavesQuantity() {
+    public long leavesQuantity() {
         return instrument.quantity(leaves());
     }
 
@@ -223,12 +223,12 @@ final class EngineOrder extends AcceptedOrder implements Timed {
         return hasFills ? Money.addSaturating(makerNotional, takerNotional) : 0;
     }
 
-    OrderStatus openStatus() {
+    public OrderStatus openStatus() {
         return leaves() == quantityLots ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
     /** Returns the hold required for a price and open quantity, or OVERFLOW if it exceeds 63 bits. */
-    long holdFor(final long ticks, final long lots) {
+    public long holdFor(final long ticks, final long lots) {
         final long open = instrument.notional(ticks, lots);
         if (open == Money.OVERFLOW) {
             return Money.OVERFLOW;
@@ -247,17 +247,17 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */
-    long firstHold() {
+    public long firstHold() {
         return isByAmount() ? quoteAmount : holdFor(price(), leaves());
     }
 
     /** Whether the order is sized by a quote amount instead of a quantity. */
-    boolean isByAmount() {
+    public boolean isByAmount() {
         return special && quoteAmount != 0;
     }
 
     /** Returns the hold currently required: the larger of this order's worst case and that of its other leg. */
-    long worstHold() {
+    public long worstHold() {
         if (isByAmount()) {
             return leaves() == 0 ? 0 : quoteAmount - makerNotional - takerNotional - fee;
         }
@@ -265,13 +265,13 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Returns the hold required if the order's entry can still activate the given number of additional lots. */
-    long holdWith(final long promised) {
+    public long holdWith(final long promised) {
         final long own = needWith(price(), promised);
         return linked == null || isSecondLeg() ? own : Math.max(own, linked.needWith(linked.price(), promised));
     }
 
     /** Returns the hold that the {@link #holder} would need if this tied order moved to a new price, or OVERFLOW. */
-    long tiedHoldAt(final long ticks) {
+    public long tiedHoldAt(final long ticks) {
         final long promised = list == null ? 0 : holder().list.promisedLots;
         final long own = needWith(ticks, promised);
         if (own == Money.OVERFLOW || holdFor(ticks, leaves()) == Money.OVERFLOW) {
@@ -281,7 +281,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Holds or releases funds so that the order's hold equals its worst-case cost. */
-    void rehold() {
+    public void rehold() {
         final long needed = worstHold();
         account.hold(heldAsset(), needed - hold);
         hold(needed);
@@ -296,7 +296,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
      * Returns the remaining hold after a fill. A fill can only reduce a buy's worst case. A sell holds just its open
      * base quantity, and bypasses {@link #holdFor} because price improvement could make its overflow check fail.
      */
-    long holdAfterFill() {
+    public long holdAfterFill() {
         if (isByAmount()) {
             return worstHold();
         }
@@ -304,7 +304,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Adds a fill's notional and returns the fee that the fill costs. */
-    long addFill(final long notional, final boolean asMaker) {
+    public long addFill(final long notional, final boolean asMaker) {
         hasFills = true;
         if (asMaker) {
             makerNotional = Money.addSaturating(makerNotional, notional);
@@ -318,7 +318,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** Credits and returns the maker rebate for a fill, capped at the taker's fee. */
-    long addRebate(final long notional, final long takerFee) {
+    public long addRebate(final long notional, final long takerFee) {
         final long earned = Math.min(Money.share(notional, -makerRate), takerFee);
         feeCredit = feeCredit < 0 ? feeCredit + earned : Money.addSaturating(feeCredit, earned);
         return earned;
@@ -327,7 +327,7 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     /**
      * Sets the rates for future fills without changing the net fee paid so far. Reversible by setting the old rates.
      */
-    void changeRates(final int newMakerRate, final int newTakerRate) {
+    public void changeRates(final int newMakerRate, final int newTakerRate) {
         final long paid = netFee();
         makerRate = newMakerRate;
         takerRate = newTakerRate;
@@ -343,12 +343,12 @@ final class EngineOrder extends AcceptedOrder implements Timed {
     }
 
     /** The fees paid so far, net of rebates. */
-    long netFee() {
+    public long netFee() {
         return hasFills ? fee - feeCredit : 0;
     }
 
     /** Sets the notionals and the net fee of all fills so far. The rates must already be set. */
-    void fills(final long made, final long taken, final long paid) {
+    public void fills(final long made, final long taken, final long paid) {
         hasFills = (made | taken | paid) != 0;
         makerNotional = made;
         takerNotional = taken;

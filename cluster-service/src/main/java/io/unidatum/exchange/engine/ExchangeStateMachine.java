@@ -64,7 +64,7 @@ public final class ExchangeStateMachine {
         this(journal, hashKey, senders, EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
-    ExchangeStateMachine(
+    public ExchangeStateMachine(
             final JournalSink journal, final long hashKey, final SenderCheck senders, final int maxRememberedRequests) {
         state = new ExchangeState(maxRememberedRequests, hashKey);
         framer = new JournalFramer(journal);
@@ -489,17 +489,17 @@ public final class ExchangeStateMachine {
     }
 
     /** Exposed for tests of the authorisation rules. */
-    CommandRouter router() {
+    public CommandRouter router() {
         return router;
     }
 
     /** For tests of prefetching. */
-    Lookahead lookahead() {
+    public Lookahead lookahead() {
         return lookahead;
     }
 
     /** For tests, which check the state after every command. */
-    ExchangeState state() {
+    public ExchangeState state() {
         return state;
     }
 

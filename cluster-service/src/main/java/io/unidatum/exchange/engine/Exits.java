@@ -12,7 +12,7 @@ import org.agrona.collections.LongArrayQueue;
  * <p>The first exit carries the hold for both. A sell exit funded by its entry holds the purchased asset as each fill
  * arrives; all other exits hold their worst case from the start. Activation therefore never fails for lack of funds.
  */
-final class Exits {
+public final class Exits {
     /** The ids of first exits to update, and of entries to cancel because they have lost their exits. */
     private final LongArrayQueue queued = new LongArrayQueue();
 
@@ -86,7 +86,7 @@ final class Exits {
     }
 
     /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
-    void catchUp(final Outcome outcome) {
+    public void catchUp(final Outcome outcome) {
         if (!queued.isEmpty()) {
             applyQueued(outcome);
         }

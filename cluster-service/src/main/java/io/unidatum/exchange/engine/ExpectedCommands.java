@@ -16,9 +16,9 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
  * The fields that {@link Lookahead} needs from a group of upcoming commands. The commands have not been validated:
  * reads are bounds checked, but the values may be arbitrary.
  */
-final class ExpectedCommands {
+public final class ExpectedCommands {
     /** The maximum number of commands in a group. */
-    static final int SIZE = 64;
+    public static final int SIZE = 64;
 
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;

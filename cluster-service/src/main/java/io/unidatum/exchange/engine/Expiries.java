@@ -4,13 +4,13 @@ package io.unidatum.exchange.engine;
  * An instrument's orders that have an expiry time. The first of them stands for all in {@link Deadlines}, so a mass
  * expiry can tell which instruments it affects without visiting their orders.
  */
-final class Expiries implements Timed {
-    final DeadlineHeap<EngineOrder> orders = new DeadlineHeap<>(() -> {});
+public final class Expiries implements Timed {
+    public final DeadlineHeap<EngineOrder> orders = new DeadlineHeap<>(() -> {});
 
     private int heapIndex = NOT_TIMED;
 
     /** The order that expires first; null if there is none. */
-    EngineOrder first() {
+    public EngineOrder first() {
         return (EngineOrder) orders.first();
     }
 

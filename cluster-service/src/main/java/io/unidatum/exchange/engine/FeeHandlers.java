@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import java.util.stream.IntStream;
 
 /** Handles the commands that change the fee schedule. Open orders keep the rates that they were accepted with. */
-final class FeeHandlers {
+public final class FeeHandlers {
     private final SetFeeTierDecoder tier = new SetFeeTierDecoder();
     private final SetVolumeTierDecoder volume = new SetVolumeTierDecoder();
     private final SetMarketFeesDecoder market = new SetMarketFeesDecoder();
@@ -17,7 +17,7 @@ final class FeeHandlers {
     private final AdminEvents adminEvents;
     private final FirmEvents events;
 
-    FeeHandlers(final ExchangeState state, final AdminEvents adminEvents, final FirmEvents events) {
+    public FeeHandlers(final ExchangeState state, final AdminEvents adminEvents, final FirmEvents events) {
         this.state = state;
         this.adminEvents = adminEvents;
         this.events = events;
@@ -29,7 +29,7 @@ final class FeeHandlers {
                 && Math.max(makerRate, takerRate) <= EngineLimits.MAX_FEE_RATE;
     }
 
-    RejectReason setFeeTier(final Command command, final Outcome outcome) {
+    public RejectReason setFeeTier(final Command command, final Outcome outcome) {
         tier.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         if (tier.feeTier() == FeeSchedule.NONE) {
             return RejectReason.MALFORMED;
@@ -43,7 +43,7 @@ final class FeeHandlers {
         return RejectReason.NONE;
     }
 
-    RejectReason setVolumeTier(final Command command, final Outcome outcome) {
+    public RejectReason setVolumeTier(final Command command, final Outcome outcome) {
         volume.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         if (!state.fees.exists(volume.feeTier())) {
             return RejectReason.UNKNOWN_FEE_TIER;
@@ -70,7 +70,7 @@ final class FeeHandlers {
         return RejectReason.NONE;
     }
 
-    RejectReason setMarketFees(final Command command, final Outcome outcome) {
+    public RejectReason setMarketFees(final Command command, final Outcome outcome) {
         market.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         if (state.instruments.get(market.instrumentId()) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;

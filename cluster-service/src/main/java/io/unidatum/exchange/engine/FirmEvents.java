@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.event.SubAccountChangedEncoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedEncoder;
 
 /** Writes events for sub-accounts, the fee schedule and market-maker protection. */
-final class FirmEvents {
+public final class FirmEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -20,12 +20,12 @@ final class FirmEvents {
     private final FeeTierEarnedEncoder tierEarned = new FeeTierEarnedEncoder();
     private final MakerProtectionChangedEncoder protectionChanged = new MakerProtectionChangedEncoder();
 
-    FirmEvents(final JournalFramer framer, final OriginWriter origin) {
+    public FirmEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void subAccountChanged(final Account account) {
+    public void subAccountChanged(final Account account) {
         subAccount
                 .wrapAndApplyHeader(framer.buffer(), next(SubAccountChangedEncoder.BLOCK_LENGTH), header)
                 .account(account.id)
@@ -34,7 +34,7 @@ final class FirmEvents {
         account.name.write(subAccount.buffer(), subAccount.offset() + SubAccountChangedEncoder.nameEncodingOffset());
     }
 
-    void volumeTierChanged(final short tier, final int assetId, final long minVolume) {
+    public void volumeTierChanged(final short tier, final int assetId, final long minVolume) {
         volumeTier
                 .wrapAndApplyHeader(framer.buffer(), next(VolumeTierChangedEncoder.BLOCK_LENGTH), header)
                 .minVolume(minVolume)
@@ -44,7 +44,7 @@ final class FirmEvents {
     }
 
     /** Writes a change of per-market rates. Null rates mean that the override was removed. */
-    void marketFeesChanged(final long instrumentId, final short tier, final FeeSchedule.Rates rates) {
+    public void marketFeesChanged(final long instrumentId, final short tier, final FeeSchedule.Rates rates) {
         marketFees
                 .wrapAndApplyHeader(framer.buffer(), next(MarketFeesChangedEncoder.BLOCK_LENGTH), header)
                 .instrumentId(instrumentId)
@@ -55,7 +55,7 @@ final class FirmEvents {
         origin.write(marketFees.origin());
     }
 
-    void tierEarned(final Account master, final long volume) {
+    public void tierEarned(final Account master, final long volume) {
         tierEarned
                 .wrapAndApplyHeader(framer.buffer(), next(FeeTierEarnedEncoder.BLOCK_LENGTH), header)
                 .account(master.id)
@@ -63,7 +63,7 @@ final class FirmEvents {
                 .feeTier((short) master.earnedTier);
     }
 
-    void protectionChanged(final MakerProtection protection) {
+    public void protectionChanged(final MakerProtection protection) {
         protectionChanged
                 .wrapAndApplyHeader(framer.buffer(), next(MakerProtectionChangedEncoder.BLOCK_LENGTH), header)
                 .account(protection.account.id)

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.util.Arrays;
 
 /** Handles SetSubAccount and Transfer, with which a master account manages its firm. */
-final class FirmHandlers {
+public final class FirmHandlers {
     private final SetSubAccountDecoder naming = new SetSubAccountDecoder();
     private final TransferDecoder transfer = new TransferDecoder();
     private final ExchangeState state;
@@ -17,14 +17,14 @@ final class FirmHandlers {
     private final AccountEvents accountEvents;
     private final FirmEvents events;
 
-    FirmHandlers(final ExchangeState state, final AccountEvents accountEvents, final FirmEvents events) {
+    public FirmHandlers(final ExchangeState state, final AccountEvents accountEvents, final FirmEvents events) {
         this.state = state;
         this.riskRules = new RiskRules(state);
         this.accountEvents = accountEvents;
         this.events = events;
     }
 
-    RejectReason setSubAccount(final Command command, final Outcome outcome) {
+    public RejectReason setSubAccount(final Command command, final Outcome outcome) {
         naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);
@@ -62,7 +62,7 @@ final class FirmHandlers {
         return RejectReason.NONE;
     }
 
-    RejectReason transfer(final Command command, final Outcome outcome) {
+    public RejectReason transfer(final Command command, final Outcome outcome) {
         transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);

@@ -3,12 +3,12 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.protocol.TradingVolume;
 
 /** A firm's trading volume, scheduled for its next daily fee tier review. */
-final class FirmVolume extends TradingVolume implements Timed {
-    final Account master;
+public final class FirmVolume extends TradingVolume implements Timed {
+    public final Account master;
 
     private int heapIndex = NOT_TIMED;
 
-    FirmVolume(final Account master) {
+    public FirmVolume(final Account master) {
         this.master = master;
     }
 

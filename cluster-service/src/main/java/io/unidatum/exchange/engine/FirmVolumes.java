@@ -8,17 +8,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Accumulates each firm's trading volume and reviews its fee tier once a day. */
-final class FirmVolumes {
+public final class FirmVolumes {
     private final ExchangeState state;
     private final FirmEvents events;
 
-    FirmVolumes(final ExchangeState state, final FirmEvents events) {
+    public FirmVolumes(final ExchangeState state, final FirmEvents events) {
         this.state = state;
         this.events = events;
     }
 
     /** Returns a new list of the volumes scheduled for review, sorted by account. */
-    static List<FirmVolume> all(final ExchangeState state) {
+    public static List<FirmVolume> all(final ExchangeState state) {
         return Arrays.stream(state.deadlines.reviews.byId())
                 .map(FirmVolume.class::cast)
                 .toList();
@@ -34,7 +34,7 @@ final class FirmVolumes {
         return worth;
     }
 
-    void review(final FirmVolume volume, final long now) {
+    public void review(final FirmVolume volume, final long now) {
         final Account master = volume.master;
         final long today = TradingVolume.day(now);
         final long traded = volume.before(today);

@@ -7,20 +7,20 @@ import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles Genesis, which creates the first operator, fee tier 0 and the reserved accounts. */
-final class GenesisHandler implements CommandHandler {
+public final class GenesisHandler implements CommandHandler {
     private final GenesisDecoder decoder = new GenesisDecoder();
     private final ExchangeState state;
     private final AdminEvents events;
     private final AccountEvents accountEvents;
 
-    GenesisHandler(final ExchangeState state, final AdminEvents events, final AccountEvents accountEvents) {
+    public GenesisHandler(final ExchangeState state, final AdminEvents events, final AccountEvents accountEvents) {
         this.state = state;
         this.events = events;
         this.accountEvents = accountEvents;
     }
 
     /** Returns the first operator's key from the command. */
-    PrincipalKey operatorKey(final Command command) {
+    public PrincipalKey operatorKey(final Command command) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         return Keys.read(decoder.operatorKey());
     }

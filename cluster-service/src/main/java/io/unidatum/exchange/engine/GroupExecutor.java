@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * Executes a CommandGroup. Each number of the gateway's sender is executed at most once and in ascending order, and its
  * first outcome is final even if it is a transient reject. A resend can therefore never reorder commands.
  */
-final class GroupExecutor {
+public final class GroupExecutor {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -28,7 +28,7 @@ final class GroupExecutor {
     private final Outcome outcome;
     private boolean isResponding = true;
 
-    GroupExecutor(
+    public GroupExecutor(
             final ExchangeState state,
             final JournalFramer framer,
             final CommandExecutor executor,
@@ -45,12 +45,12 @@ final class GroupExecutor {
         this.outcome = outcome;
     }
 
-    void isResponding(final boolean value) {
+    public void isResponding(final boolean value) {
         isResponding = value;
     }
 
     /** Whether a message has the header and block of a group, and groups are enabled. */
-    boolean isGroup(final DirectBuffer buffer, final int offset, final int length) {
+    public boolean isGroup(final DirectBuffer buffer, final int offset, final int length) {
         if (length < BLOCK || !state.hasGroups()) {
             return false;
         }
@@ -62,7 +62,7 @@ final class GroupExecutor {
     }
 
     /** Executes a message that {@link #isGroup is a group}, and returns the length of the response. */
-    int execute(final DirectBuffer buffer, final int offset, final int length) {
+    public int execute(final DirectBuffer buffer, final int offset, final int length) {
         final int blockLength = header.wrap(buffer, offset).blockLength();
         group.wrap(buffer, offset + BLOCK, blockLength, CommandGroupDecoder.SCHEMA_VERSION);
         final Sender sender = state.senders.get(group.epoch());

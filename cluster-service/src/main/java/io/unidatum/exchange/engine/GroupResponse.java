@@ -12,7 +12,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.MutableDirectBuffer;
 
 /** Encodes the response to a group: a GroupOutcome, followed by a {@link ShortOutcome} for each command. */
-final class GroupResponse {
+public final class GroupResponse {
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + GroupOutcomeEncoder.BLOCK_LENGTH;
     static final int MAX_LENGTH = HEADER_LENGTH + CommandRules.MAX_GROUP_COMMANDS * ShortOutcome.MAX_LENGTH;
 
@@ -26,7 +26,7 @@ final class GroupResponse {
     private int length;
 
     /** Writes into a buffer that wraps a whole array of at least {@link #MAX_LENGTH} bytes. */
-    GroupResponse(final MutableDirectBuffer buffer) {
+    public GroupResponse(final MutableDirectBuffer buffer) {
         this.buffer = buffer;
         bytes = buffer.byteArray();
     }

@@ -7,8 +7,8 @@ package io.unidatum.exchange.engine;
  * each occupied slot and the number of entries that overflowed into later buckets. The control words take two to four
  * bytes per entry, so they stay in the cache. A miss or a removal usually reads one of them and nothing else.
  */
-final class HashIndex {
-    static final int NONE = -1;
+public final class HashIndex {
+    public static final int NONE = -1;
 
     private static final int INITIAL_BUCKETS = 1 << 9;
     private static final int LANES = 7;
@@ -35,12 +35,12 @@ final class HashIndex {
     private int mask = INITIAL_BUCKETS - 1;
     private int size;
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /** Returns the first place that matches the hash, or NONE. */
-    int first(final long hash) {
+    public int first(final long hash) {
         final int bucket = (int) hash & mask;
         final long control = controls[bucket];
         final long candidates = matches(control, (int) hash);
@@ -48,23 +48,23 @@ final class HashIndex {
     }
 
     /** Returns the next matching place after the given one, or NONE. */
-    int next(final int place, final long hash) {
+    public int next(final int place, final long hash) {
         final int bucket = place >>> LANE_BITS;
         final long laterLanes = -1L << (laneOf(place) + 1) * Byte.SIZE;
         return search(bucket, matches(controls[bucket], (int) hash) & laterLanes, (int) hash);
     }
 
-    int number(final int place) {
+    public int number(final int place) {
         return (int) slots[slot(place >>> LANE_BITS, laneOf(place))];
     }
 
     /** Prefetches the control word of a hash; see {@link Lookahead}. */
-    long touch(final long hash) {
+    public long touch(final long hash) {
         return controls[(int) hash & mask];
     }
 
     /** Adds a record number, which must not be negative. */
-    void add(final long hash, final int number) {
+    public void add(final long hash, final int number) {
         if (++size > controls.length * MAX_LOAD) {
             grow();
         }
@@ -72,7 +72,7 @@ final class HashIndex {
     }
 
     /** Removes a record number, which must be present under this hash. */
-    void remove(final long hash, final int number) {
+    public void remove(final long hash, final int number) {
         final int home = (int) hash & mask;
         final long control = controls[home];
         final long candidates = matches(control, (int) hash);

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine;
 
 /** Hashes multi-word keys for in-memory tables. The hashes appear in neither messages nor the state hash. */
-final class Hashing {
+public final class Hashing {
     private static final long PRIME = 0x9E3779B97F4A7C15L;
 
     private Hashing() {}
 
-    static int mix(final long a, final long b, final long c, final long d) {
+    public static int mix(final long a, final long b, final long c, final long d) {
         long hash = a * PRIME;
         hash = (Long.rotateLeft(hash, 29) ^ b) * PRIME;
         hash = (Long.rotateLeft(hash, 29) ^ c) * PRIME;

@@ -6,22 +6,22 @@ import java.util.Arrays;
  * A min-heap of order ids. Unlike a sort, it takes about linear time to fill, and leaves the rest of the work to the
  * removals. Allocates only to grow.
  */
-final class IdHeap {
+public final class IdHeap {
     private static final int INITIAL_CAPACITY = 16;
 
     private long[] ids = new long[INITIAL_CAPACITY];
     private int size;
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return size == 0;
     }
 
     /** The lowest id. The heap must not be empty. */
-    long first() {
+    public long first() {
         return ids[0];
     }
 
-    void add(final long id) {
+    public void add(final long id) {
         if (size == ids.length) {
             ids = Arrays.copyOf(ids, 2 * size);
         }
@@ -34,7 +34,7 @@ final class IdHeap {
     }
 
     /** Removes the lowest id. The heap must not be empty. */
-    void removeFirst() {
+    public void removeFirst() {
         final long last = ids[--size];
         int index = 0;
         for (int child = 1; child < size; child = 2 * index + 1) {
@@ -49,7 +49,7 @@ final class IdHeap {
     }
 
     /** Copies the ids in no particular order, and returns the index after the last one. */
-    int copyTo(final long[] target, final int index) {
+    public int copyTo(final long[] target, final int index) {
         System.arraycopy(ids, 0, target, index, size);
         return index + size;
     }

@@ -7,7 +7,8 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-final class InstrumentRegistry {
+/** All instruments, by id. */
+public final class InstrumentRegistry {
     /** Ids below this, which operators normally choose, index directly into an array. */
     private static final int DIRECT_IDS = 1 << 12;
 
@@ -17,25 +18,25 @@ final class InstrumentRegistry {
     private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
 
-    Instrument get(final long id) {
+    public Instrument get(final long id) {
         return id >= 0 && id < DIRECT_IDS ? direct[(int) id] : byId.get(id);
     }
 
     /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
-    long lastPrice(final int baseAsset, final int quoteAsset) {
+    public long lastPrice(final int baseAsset, final int quoteAsset) {
         final Instrument instrument = byAssets.get(key(baseAsset, quoteAsset));
         return instrument == null ? 0 : instrument.lastPrice;
     }
 
-    int size() {
+    public int size() {
         return byId.size();
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return byId.size() >= EngineLimits.MAX_INSTRUMENTS;
     }
 
-    boolean hasSymbol(final DirectBuffer symbol) {
+    public boolean hasSymbol(final DirectBuffer symbol) {
         for (final Instrument instrument : sorted.values()) {
             if (instrument.symbol.equals(symbol)) {
                 return true;
@@ -44,7 +45,7 @@ final class InstrumentRegistry {
         return false;
     }
 
-    Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
+    public Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
         final Instrument instrument = new Instrument(terms, byId.size(), listener, bookPools);
         byId.put(instrument.id, instrument);
         if (instrument.id < DIRECT_IDS) {
@@ -56,7 +57,7 @@ final class InstrumentRegistry {
     }
 
     /** All instruments by ascending id. */
-    Collection<Instrument> sorted() {
+    public Collection<Instrument> sorted() {
         return sorted.values();
     }
 

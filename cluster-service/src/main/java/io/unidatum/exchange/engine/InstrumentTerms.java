@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import org.agrona.DirectBuffer;
 
 /** The parameters of a new instrument. The symbol is 20 characters, zero padded, in a buffer of its own. */
-record InstrumentTerms(
+public record InstrumentTerms(
         long id,
         DirectBuffer symbol,
         Asset base,

@@ -4,7 +4,7 @@ package io.unidatum.exchange.engine;
  * A bounded list of timestamped journal positions, oldest first. It determines which part of the journal is older than
  * the retention margin.
  */
-final class JournalCheckpoints {
+public final class JournalCheckpoints {
     private static final long MIN_INTERVAL_NS = 1_000_000_000L;
     private static final int INTERVALS_PER_MARGIN = 128;
     private static final int NONE = -1;
@@ -14,19 +14,19 @@ final class JournalCheckpoints {
     private final long[] positions = new long[EngineLimits.MAX_JOURNAL_CHECKPOINTS];
     private int size;
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    long time(final int index) {
+    public long time(final int index) {
         return times[index];
     }
 
-    long sequence(final int index) {
+    public long sequence(final int index) {
         return sequences[index];
     }
 
-    long position(final int index) {
+    public long position(final int index) {
         return positions[index];
     }
 
@@ -36,7 +36,7 @@ final class JournalCheckpoints {
     }
 
     /** Appends a checkpoint, evicting the second oldest if the list is full. */
-    void add(final long time, final long sequence, final long position) {
+    public void add(final long time, final long sequence, final long position) {
         if (size == times.length) {
             remove(1, 2);
         }

@@ -5,21 +5,21 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** A registered journal consumer, with its 16-character name packed into words and its acknowledged position. */
-final class JournalConsumer {
+public final class JournalConsumer {
     static final int NAME_LENGTH = 16;
 
-    long sequence;
-    long position;
+    public long sequence;
+    public long position;
     private long nameHigh;
     private long nameLow;
 
-    JournalConsumer readName(final DirectBuffer buffer, final int offset) {
+    public JournalConsumer readName(final DirectBuffer buffer, final int offset) {
         nameHigh = buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
         nameLow = buffer.getLong(offset + Long.BYTES, ByteOrder.BIG_ENDIAN);
         return this;
     }
 
-    void writeName(final MutableDirectBuffer buffer, final int offset) {
+    public void writeName(final MutableDirectBuffer buffer, final int offset) {
         buffer.putLong(offset, nameHigh, ByteOrder.BIG_ENDIAN);
         buffer.putLong(offset + Long.BYTES, nameLow, ByteOrder.BIG_ENDIAN);
     }
@@ -30,13 +30,13 @@ final class JournalConsumer {
     }
 
     /** Compares the names lexicographically. */
-    int compareName(final JournalConsumer other) {
+    public int compareName(final JournalConsumer other) {
         final int order = Long.compareUnsigned(nameHigh, other.nameHigh);
         return order == 0 ? Long.compareUnsigned(nameLow, other.nameLow) : order;
     }
 
     /** Whether a field consists of one or more lower-case letters, digits and hyphens followed by zero padding. */
-    static boolean isName(final DirectBuffer buffer, final int offset) {
+    public static boolean isName(final DirectBuffer buffer, final int offset) {
         int length = 0;
         while (length < NAME_LENGTH && isNameCharacter(buffer.getByte(offset + length))) {
             length++;

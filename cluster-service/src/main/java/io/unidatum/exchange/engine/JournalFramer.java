@@ -21,24 +21,24 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Callers write an event into a buffer of its own. It joins the frame when the next one is reserved or the command
  * ends: unchanged before encoding version 11, and through a {@link MessagePacker} from then on.
  */
-final class JournalFramer {
+public final class JournalFramer {
     /** Schema versions for event headers. An event is marked with the version whose additions it uses. */
-    static final int VERSION_1 = 1;
+    public static final int VERSION_1 = 1;
 
-    static final int VERSION_2 = 2;
+    public static final int VERSION_2 = 2;
 
-    static final int VERSION_3 = 3;
+    public static final int VERSION_3 = 3;
 
-    static final int VERSION_4 = 4;
+    public static final int VERSION_4 = 4;
 
-    static final int VERSION_5 = 5;
+    public static final int VERSION_5 = 5;
 
-    static final int VERSION_6 = 6;
-    static final int VERSION_7 = 7;
+    public static final int VERSION_6 = 6;
+    public static final int VERSION_7 = 7;
 
     private static final int VERSION_0 = 0;
-    static final int FIRST_ENCODING_VERSION = 1;
-    static final int LAST_ENCODING_VERSION = EncodingVersions.LAST;
+    public static final int FIRST_ENCODING_VERSION = 1;
+    public static final int LAST_ENCODING_VERSION = EncodingVersions.LAST;
     private static final int FRAME_HEADER_LENGTH =
             MessageHeaderEncoder.ENCODED_LENGTH + JournalFrameEncoder.BLOCK_LENGTH;
 
@@ -82,7 +82,7 @@ final class JournalFramer {
     private long chainHash = ChainHash.INITIAL;
     private long position;
 
-    JournalFramer(final JournalSink sink) {
+    public JournalFramer(final JournalSink sink) {
         this.sink = sink;
     }
 
@@ -90,17 +90,17 @@ final class JournalFramer {
      * Advances the last sequence to the given value, and flags the next frame as following a gap. The caller must write
      * that frame immediately, because the pending flag is not stored in snapshots.
      */
-    void skipTo(final long sequence) {
+    public void skipTo(final long sequence) {
         lastSequence = Math.max(lastSequence, sequence);
         gapFlag = AFTER_GAP;
     }
 
     /** Lets the following commands share frames. They must all have the same time and encoding version. */
-    void beginGroup() {
+    public void beginGroup() {
         isInGroup = true;
     }
 
-    void endGroup() {
+    public void endGroup() {
         isInGroup = false;
         if (count != 0) {
             finishFrame(true);
@@ -108,7 +108,7 @@ final class JournalFramer {
     }
 
     /** Begins a command's events. */
-    void begin(final long commandTime, final int version) {
+    public void begin(final long commandTime, final int version) {
         if (count != 0 && !packer.hasRoomFor(ROOM_FOR_COMMAND)) {
             finishFrame(true);
         }
@@ -123,12 +123,12 @@ final class JournalFramer {
      *
      * @return the buffer offset of the event's SBE header.
      */
-    int next(final int blockLength) {
+    public int next(final int blockLength) {
         return next(blockLength, VERSION_0);
     }
 
     /** As {@link #next(int)}, for an event that needs a later schema version. */
-    int next(final int blockLength, final int version) {
+    public int next(final int blockLength, final int version) {
         reserve(blockLength);
         eventVersion = version;
         isUnsealed = true;
@@ -140,29 +140,29 @@ final class JournalFramer {
      *
      * @return the offset of the event's block in {@link #bytes()}.
      */
-    int event(final int templateId, final int blockLength) {
+    public int event(final int templateId, final int blockLength) {
         return event(templateId, blockLength, VERSION_0);
     }
 
     /** As {@link #event(int, int)}, for an event that needs a later schema version. */
-    int event(final int templateId, final int blockLength, final int version) {
+    public int event(final int templateId, final int blockLength, final int version) {
         reserve(blockLength);
         putLong(event, 0, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version));
         return MessageHeaderEncoder.ENCODED_LENGTH;
     }
 
     /** The array into which callers write the event reserved by {@link #event}. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return event;
     }
 
     /** The buffer into which callers write the event reserved by {@link #next}. */
-    MutableDirectBuffer buffer() {
+    public MutableDirectBuffer buffer() {
         return eventBuffer;
     }
 
     /** Ends a command's events. */
-    void end() {
+    public void end() {
         if (eventLength == 0) {
             return;
         }
@@ -176,28 +176,28 @@ final class JournalFramer {
     }
 
     /** The sequence of the command's first event; 0 if it has none. */
-    long firstOfCommand() {
+    public long firstOfCommand() {
         return lastSequence == sequenceBefore ? 0 : sequenceBefore + 1;
     }
 
     /** The sequence of the command's last event; 0 if it has none. */
-    long lastOfCommand() {
+    public long lastOfCommand() {
         return lastSequence == sequenceBefore ? 0 : lastSequence;
     }
 
-    long lastSequence() {
+    public long lastSequence() {
         return lastSequence;
     }
 
-    long chainHash() {
+    public long chainHash() {
         return chainHash;
     }
 
-    long position() {
+    public long position() {
         return position;
     }
 
-    void restore(final long sequence, final long hash, final long journalPosition) {
+    public void restore(final long sequence, final long hash, final long journalPosition) {
         lastSequence = sequence;
         chainHash = hash;
         position = journalPosition;

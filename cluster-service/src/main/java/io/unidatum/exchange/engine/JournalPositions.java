@@ -6,7 +6,7 @@ import static io.unidatum.exchange.protocol.JournalLayout.TERM_LENGTH;
 import org.agrona.BitUtil;
 
 /** Computes journal positions with Aeron's framing rules, so that positions can be part of the replicated state. */
-final class JournalPositions {
+public final class JournalPositions {
     private static final int FRAME_ALIGNMENT = 32;
 
     private JournalPositions() {}
@@ -18,7 +18,7 @@ final class JournalPositions {
      * @param position the position before the frame.
      * @param payloadLength the length of the frame in bytes.
      */
-    static long after(final long position, final int payloadLength) {
+    public static long after(final long position, final int payloadLength) {
         final int aligned = BitUtil.align(payloadLength + DATA_HEADER_LENGTH, FRAME_ALIGNMENT);
         final long restOfTerm = TERM_LENGTH - (position & (TERM_LENGTH - 1));
         return position + aligned + (aligned > restOfTerm ? restOfTerm : 0);

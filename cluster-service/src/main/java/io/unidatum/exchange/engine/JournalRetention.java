@@ -22,7 +22,7 @@ public final class JournalRetention {
 
     private boolean isSuspended;
 
-    JournalRetention() {}
+    public JournalRetention() {}
 
     /** The retention floor: the sequence of the last event that no consumer needs; 0 at first. */
     public long floorSequence() {
@@ -48,33 +48,33 @@ public final class JournalRetention {
         return (scarce >>> memberId & 1) != 0;
     }
 
-    long marginNs() {
+    public long marginNs() {
         return marginNs;
     }
 
-    int scarceMembers() {
+    public int scarceMembers() {
         return scarceMembers;
     }
 
-    JournalCheckpoints checkpoints() {
+    public JournalCheckpoints checkpoints() {
         return checkpoints;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return size == consumers.length;
     }
 
     /** Returns the consumer at an index in name order. */
-    JournalConsumer get(final int index) {
+    public JournalConsumer get(final int index) {
         return consumers[index];
     }
 
     /** The registered consumer of the same name; null if there is none. */
-    JournalConsumer find(final JournalConsumer name) {
+    public JournalConsumer find(final JournalConsumer name) {
         for (int i = 0; i < size; i++) {
             if (consumers[i].compareName(name) == 0) {
                 return consumers[i];
@@ -84,7 +84,7 @@ public final class JournalRetention {
     }
 
     /** Registers a consumer, with the current floor as its acknowledged position. */
-    JournalConsumer add(final JournalConsumer name) {
+    public JournalConsumer add(final JournalConsumer name) {
         final JournalConsumer consumer = new JournalConsumer();
         consumer.copyName(name);
         consumer.sequence = floorSequence;
@@ -98,7 +98,7 @@ public final class JournalRetention {
         return consumer;
     }
 
-    void remove(final JournalConsumer consumer) {
+    public void remove(final JournalConsumer consumer) {
         int index = 0;
         while (consumers[index] != consumer) {
             index++;
@@ -108,31 +108,31 @@ public final class JournalRetention {
         consumers[size] = null;
     }
 
-    void set(final long margin, final int members) {
+    public void set(final long margin, final int members) {
         marginNs = margin;
         scarceMembers = members;
         isSuspended = Integer.bitCount(scarce) >= scarceMembers;
     }
 
-    void setScarce(final int memberId, final boolean value) {
+    public void setScarce(final int memberId, final boolean value) {
         scarce = value ? scarce | 1 << memberId : scarce & ~(1 << memberId);
         isSuspended = Integer.bitCount(scarce) >= scarceMembers;
     }
 
-    void restoreFloor(final long sequence, final long position) {
+    public void restoreFloor(final long sequence, final long position) {
         floorSequence = sequence;
         floorPosition = position;
     }
 
     /** Records the journal's position if a checkpoint is due. */
-    void checkpoint(final long now, final long sequence, final long position) {
+    public void checkpoint(final long now, final long sequence, final long position) {
         if (checkpoints.isDue(now, marginNs)) {
             checkpoints.add(now, sequence, position);
         }
     }
 
     /** Advances the floor as far as the acknowledgements and the margin allow. */
-    void updateFloor(final long now) {
+    public void updateFloor(final long now) {
         if (size == 0) {
             return;
         }

@@ -5,14 +5,14 @@ import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles KillSwitch, which blocks an account and cancels its open orders and those of its sub-accounts. */
-final class KillSwitchHandler implements CommandHandler {
+public final class KillSwitchHandler implements CommandHandler {
     private final KillSwitchDecoder decoder = new KillSwitchDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final AccountEvents events;
     private final MassCancellation cancellation;
 
-    KillSwitchHandler(final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
+    public KillSwitchHandler(final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;

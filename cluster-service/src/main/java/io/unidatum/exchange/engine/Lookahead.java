@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * <p>A stage costs more than it saves if its data is already cached. While the state is small, indexes, books and
  * makers are therefore not prefetched.
  */
-final class Lookahead {
+public final class Lookahead {
     private static final int SIZE = ExpectedCommands.SIZE;
     private static final int MAKERS = 2;
     /** With up to this many orders, their indexes stay in a core's cache of 1 MiB. */
@@ -37,13 +37,13 @@ final class Lookahead {
     /** Accumulates the loaded values, so that the compiler cannot eliminate the loads. */
     private long sum;
 
-    Lookahead(final ExchangeState state) {
+    public Lookahead(final ExchangeState state) {
         this.state = state;
         commands = new ExpectedCommands(state.hashing);
     }
 
     /** Adds a command and returns whether there is room for another. */
-    boolean add(final DirectBuffer buffer, final int offset, final int length) {
+    public boolean add(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isInBuffer = offset >= 0 && length >= 0 && length <= buffer.capacity() - offset;
         final int copied = isInBuffer ? Math.min(length, beginning.length) : 0;
         if (copied > 0) {
@@ -53,12 +53,12 @@ final class Lookahead {
     }
 
     /** As {@link #add(DirectBuffer, int, int)}, for a command that is known to lie within its array. */
-    boolean add(final byte[] bytes, final int offset, final int length) {
+    public boolean add(final byte[] bytes, final int offset, final int length) {
         return commands.add(bytes, offset, length, isLarge);
     }
 
     /** Prefetches for the added commands, clears the group and returns its size. */
-    int read() {
+    public int read() {
         sum += readRequests() + readNamedOrders() + readNeighbours() + readOwnAccounts();
         // Orders that are cancelled go back to the pool, so only the excess of new orders comes from deeper in it.
         sum += state.orderPool.touch(commands.count() - 2 * orderCount);
@@ -75,7 +75,7 @@ final class Lookahead {
     }
 
     /** Prefetches the part of a sender's window into which the outcomes of its next commands will be written. */
-    void readWindow(final Sender sender, final long firstNumber, final int count) {
+    public void readWindow(final Sender sender, final long firstNumber, final int count) {
         sum += sender.touch(firstNumber, count);
     }
 

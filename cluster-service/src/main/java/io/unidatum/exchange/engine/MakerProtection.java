@@ -6,24 +6,24 @@ import io.unidatum.exchange.protocol.RollingSum;
  * A market maker's protection in one instrument: its settings and the recently filled quantity of its quotes. The
  * window advances in steps of 1/16 of its length, so a fill is counted for the full window plus at most one step.
  */
-final class MakerProtection extends RollingSum {
-    static final int SLOTS = 16;
+public final class MakerProtection extends RollingSum {
+    public static final int SLOTS = 16;
 
-    final Account account;
-    final Instrument instrument;
-    final long quantity;
-    final long windowNs;
+    public final Account account;
+    public final Instrument instrument;
+    public final long quantity;
+    public final long windowNs;
 
     /** The duration of a freeze; 0 means until the protection is set again. */
-    final long freezeNs;
+    public final long freezeNs;
 
     /** The cluster time until which quotes are rejected; 0 if the protection has never fired. */
-    long frozenUntil;
+    public long frozenUntil;
 
     /** Whether the protection will fire once the current order has been matched. */
-    boolean isDue;
+    public boolean isDue;
 
-    MakerProtection(
+    public MakerProtection(
             final Account account,
             final Instrument instrument,
             final long quantity,
@@ -38,16 +38,16 @@ final class MakerProtection extends RollingSum {
     }
 
     /** Whether quotes are currently rejected for a position, which may be null. */
-    static boolean isFrozen(final AccountPosition position, final long now) {
+    public static boolean isFrozen(final AccountPosition position, final long now) {
         return position != null && position.protection != null && now < position.protection.frozenUntil;
     }
 
-    long slot(final long time) {
+    public long slot(final long time) {
         return time / ((windowNs + SLOTS - 1) / SLOTS);
     }
 
     /** Counts a fill, and returns whether the window's fills have reached the limit. */
-    boolean fill(final long filled, final long now) {
+    public boolean fill(final long filled, final long now) {
         final long slot = slot(now);
         add(slot, filled);
         return sum(slot - SLOTS, slot) >= quantity;

@@ -11,7 +11,7 @@ import java.util.List;
  * finished matching, because the book must not change during matching and a fill-or-kill order relies on the liquidity
  * it has seen. The quotes are cancelled before any order triggered by those trades executes.
  */
-final class MakerProtections implements CommandHandler {
+public final class MakerProtections implements CommandHandler {
     private final SetMakerProtectionDecoder decoder = new SetMakerProtectionDecoder();
     private final List<MakerProtection> due = new ArrayList<>();
     private final ExchangeState state;

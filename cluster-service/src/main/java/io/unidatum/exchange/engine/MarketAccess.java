@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Checks orders against an instrument's trading status and purge. Callers may skip it for an unrestricted one. */
-final class MarketAccess {
+public final class MarketAccess {
     private MarketAccess() {}
 
     /**
@@ -18,7 +18,7 @@ final class MarketAccess {
      * @param ticks the limit price, if any.
      * @return NONE, or the reject reason.
      */
-    static RejectReason checkNew(
+    public static RejectReason checkNew(
             final Instrument instrument,
             final boolean waits,
             final boolean mayRest,
@@ -29,7 +29,7 @@ final class MarketAccess {
     }
 
     /** Checks a new order against the best price level on the opposite side, which is null if that side is empty. */
-    static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
+    public static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
         final boolean takes =
                 !order.has(OrderFlag.POST_ONLY) && wouldTake(order.instrument, best, order.side(), order.price());
         return check(order.instrument, order.isConditional(), order.mayRest, takes);
@@ -55,7 +55,7 @@ final class MarketAccess {
      * @param keepsPriority whether it only reduces a resting order.
      * @return NONE, or the reject reason.
      */
-    static RejectReason checkAmend(
+    public static RejectReason checkAmend(
             final EngineOrder order,
             final boolean postOnly,
             final boolean waits,
@@ -69,12 +69,12 @@ final class MarketAccess {
     }
 
     /** Whether an order at this price would trade immediately against the best opposite level. */
-    static boolean wouldTake(final Instrument instrument, final BookSide side, final long ticks) {
+    public static boolean wouldTake(final Instrument instrument, final BookSide side, final long ticks) {
         return wouldTake(instrument, instrument.book.best(side.opposite()), side, ticks);
     }
 
     /** Whether an order would take liquidity from the opposite side's best level, which may be null. */
-    static boolean wouldTake(
+    public static boolean wouldTake(
             final Instrument instrument, final PriceLevel best, final BookSide side, final long ticks) {
         if (instrument.status == InstrumentStatus.AUCTION) {
             return false;

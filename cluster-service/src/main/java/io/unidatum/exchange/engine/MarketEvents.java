@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.event.InstrumentRulesChangedEncoder;
 import io.unidatum.exchange.sbe.event.InstrumentStatusChangedEncoder;
 
 /** Writes events for an instrument's status, rules and auctions. */
-final class MarketEvents {
+public final class MarketEvents {
     /** Length of the block in schema version 0. */
     private static final int STATUS_LENGTH_0 = InstrumentStatusChangedEncoder.untilEncodingOffset();
 
@@ -17,13 +17,13 @@ final class MarketEvents {
     private final InstrumentRulesChangedEncoder rulesChanged = new InstrumentRulesChangedEncoder();
     private final AuctionUncrossedEncoder uncrossed = new AuctionUncrossedEncoder();
 
-    MarketEvents(final JournalFramer framer, final OriginWriter origin) {
+    public MarketEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes a status change. {@code until} is the end of a timed status, or {@link Deadlines#NEVER}. */
-    void statusChanged(final Instrument instrument, final long until, final FixedText reason, final boolean byCommand) {
+    public void statusChanged(final Instrument instrument, final long until, final FixedText reason, final boolean byCommand) {
         final int offset = until == Deadlines.NEVER
                 ? framer.next(STATUS_LENGTH_0)
                 : framer.next(InstrumentStatusChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1);
@@ -44,7 +44,7 @@ final class MarketEvents {
                 statusChanged.buffer(), statusChanged.offset() + InstrumentStatusChangedEncoder.reasonEncodingOffset());
     }
 
-    void rulesChanged(final Instrument instrument, final FixedText reason) {
+    public void rulesChanged(final Instrument instrument, final FixedText reason) {
         rulesChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),
@@ -63,7 +63,7 @@ final class MarketEvents {
     }
 
     /** Writes an auction's result, given in ticks and lots. Its trades follow as separate events. */
-    void uncrossed(final Instrument instrument, final long ticks, final long volumeLots, final long surplusLots) {
+    public void uncrossed(final Instrument instrument, final long ticks, final long volumeLots, final long surplusLots) {
         uncrossed
                 .wrapAndApplyHeader(
                         framer.buffer(),

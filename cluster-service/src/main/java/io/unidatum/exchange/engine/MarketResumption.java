@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
 /** Notified when an auction has traded or an instrument resumes trading, so that conditional orders can trigger. */
-interface MarketResumption {
+public interface MarketResumption {
     /** Elects the conditional orders that are triggered by the auction's price range, in ticks. */
     void onAuctionTraded(Instrument instrument, long lowestTicks, long highestTicks);
 

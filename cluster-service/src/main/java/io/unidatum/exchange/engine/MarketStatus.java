@@ -4,7 +4,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Changes an instrument's status on an operator's command, on a collar breach, or when a timed status expires. */
-final class MarketStatus {
+public final class MarketStatus {
     private static final FixedText BY_COLLAR = FixedText.of("price collar");
     private static final FixedText HALT_IS_OVER = FixedText.of("halt is over");
     private static final FixedText AUCTION_IS_OVER = FixedText.of("auction is over");
@@ -15,7 +15,7 @@ final class MarketStatus {
     private final CallAuction auction;
     private final MarketResumption resumption;
 
-    MarketStatus(
+    public MarketStatus(
             final ExchangeState state,
             final MarketEvents events,
             final CallAuction auction,
@@ -27,13 +27,13 @@ final class MarketStatus {
     }
 
     /** Checks whether an instrument may change to a status. Has no side effects. */
-    static RejectReason check(final Instrument instrument, final InstrumentStatus status) {
+    public static RejectReason check(final Instrument instrument, final InstrumentStatus status) {
         final boolean matches = trades(status) && instrument.status != InstrumentStatus.AUCTION;
         return matches && instrument.book.isCrossed() ? RejectReason.BOOK_CROSSED : RejectReason.NONE;
     }
 
     /** Applies a requested status change that has passed {@link #check}. */
-    void set(
+    public void set(
             final Instrument instrument, final InstrumentStatus status, final long durationNs, final FixedText reason) {
         change(instrument, status, durationNs, reason, true);
     }
@@ -44,7 +44,7 @@ final class MarketStatus {
     }
 
     /** Ends an expired status. A halt is followed by an auction if one is needed, and then by continuous trading. */
-    void onDue(final Instrument instrument) {
+    public void onDue(final Instrument instrument) {
         if (instrument.isPurging()) {
             // Reopening could uncross the book, and so trade the orders that are still to be cancelled.
             change(instrument, instrument.status, EngineLimits.STATUS_EXTENSION_NS, IS_PURGING, false);
@@ -96,7 +96,7 @@ final class MarketStatus {
     }
 
     /** Whether orders are matched in a status. */
-    static boolean trades(final InstrumentStatus status) {
+    public static boolean trades(final InstrumentStatus status) {
         return status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
     }
 }

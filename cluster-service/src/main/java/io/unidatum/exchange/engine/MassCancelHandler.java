@@ -10,13 +10,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles MassCancel and FirmMassCancel, which have the same layout. They are accepted regardless of the status of the
  * account or the instrument, even if there is nothing to cancel.
  */
-final class MassCancelHandler implements CommandHandler {
+public final class MassCancelHandler implements CommandHandler {
     private final MassCancelDecoder decoder = new MassCancelDecoder();
     private final ExchangeState state;
     private final MassCancellation cancellation;
     private final BulkCancellation bulk;
 
-    MassCancelHandler(final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
+    public MassCancelHandler(final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
         this.state = state;
         this.cancellation = cancellation;
         this.bulk = bulk;

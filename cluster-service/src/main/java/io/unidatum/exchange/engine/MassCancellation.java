@@ -7,7 +7,7 @@ import java.util.Arrays;
  * Cancels a set of orders in ascending id order. The set is determined before the first cancellation. An order that an
  * earlier cancellation has already closed, such as the other leg of an OCO, is skipped.
  */
-final class MassCancellation {
+public final class MassCancellation {
     private static final int INITIAL_CAPACITY = 1024;
 
     private final ExchangeState state;
@@ -16,19 +16,19 @@ final class MassCancellation {
     private long[] ids = new long[INITIAL_CAPACITY];
     private int count;
 
-    MassCancellation(final ExchangeState state, final OrderExecution execution) {
+    public MassCancellation(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
         this.accountOrders = state.accountOrders;
         this.execution = execution;
     }
 
     /** Cancels all open orders of an account. */
-    void cancel(final Account account, final CancelReason reason) {
+    public void cancel(final Account account, final CancelReason reason) {
         cancel(account, null, OrderSides.BOTH, reason);
     }
 
     /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
-    void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
+    public void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
@@ -39,7 +39,7 @@ final class MassCancellation {
     }
 
     /** Cancels the orders with the given ids, which are in ascending order. */
-    void cancel(final long[] orderIds, final CancelReason reason) {
+    public void cancel(final long[] orderIds, final CancelReason reason) {
         cancel(orderIds, orderIds.length, reason);
     }
 

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles MassQuote, which atomically replaces all of an account's quotes in an instrument. With the flag skipCrossing,
  * the old quotes never stay because the new ones cannot be placed: that would let a stranger's order or fill pin them.
  */
-final class MassQuoteHandler implements CommandHandler {
+public final class MassQuoteHandler implements CommandHandler {
     private static final ClientOrderId NO_CLIENT_ORDER_ID = new ClientOrderId();
 
     private final MassQuoteDecoder decoder = new MassQuoteDecoder();
@@ -27,7 +27,7 @@ final class MassQuoteHandler implements CommandHandler {
     private final OrderEvents events;
     private final OrderExecution execution;
 
-    MassQuoteHandler(
+    public MassQuoteHandler(
             final ExchangeState state,
             final JournalFramer framer,
             final OrderFactory orders,

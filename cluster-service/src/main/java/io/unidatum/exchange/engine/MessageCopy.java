@@ -5,14 +5,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Holds a copy of a log entry in an array, where {@link Command} expects it. Allocates only for a longer entry. */
-final class MessageCopy {
+public final class MessageCopy {
     private static final int INITIAL_CAPACITY = 1 << 14;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer();
     private byte[] bytes = new byte[INITIAL_CAPACITY];
 
     /** Replaces the previous copy, and returns a buffer that holds the new one from offset 0. */
-    DirectBuffer of(final DirectBuffer source, final int offset, final int length) {
+    public DirectBuffer of(final DirectBuffer source, final int offset, final int length) {
         if (length > bytes.length) {
             bytes = new byte[BitUtil.findNextPositivePowerOfTwo(length)];
         }

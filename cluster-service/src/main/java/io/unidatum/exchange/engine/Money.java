@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
 /** Exact arithmetic on non-negative amounts. Overflow returns a sentinel instead of wrapping. */
-final class Money {
-    static final long OVERFLOW = -1;
+public final class Money {
+    public static final long OVERFLOW = -1;
 
-    static final long PARTS_PER_MILLION = 1_000_000;
+    public static final long PARTS_PER_MILLION = 1_000_000;
     private static final long UNITS_PER_ONE = 100_000_000;
     /** Three notionals of this size, each times a rate of up to 17 bits, add up to less than 63 bits. */
     private static final int SMALL_NOTIONAL_BITS = 44;
@@ -12,19 +12,19 @@ final class Money {
     private Money() {}
 
     /** The product of two amounts; OVERFLOW if it exceeds 63 bits, or if either is OVERFLOW. */
-    static long multiply(final long a, final long b) {
+    public static long multiply(final long a, final long b) {
         final long low = a * b;
         return (a | b | low) < 0 || Math.multiplyHigh(a, b) != 0 ? OVERFLOW : low;
     }
 
     /** The sum of two amounts; OVERFLOW if it exceeds 63 bits, or if either is OVERFLOW. */
-    static long add(final long a, final long b) {
+    public static long add(final long a, final long b) {
         final long sum = a + b;
         return (a | b | sum) < 0 ? OVERFLOW : sum;
     }
 
     /** The sum of two amounts, saturating at {@code Long.MAX_VALUE}. */
-    static long addSaturating(final long a, final long b) {
+    public static long addSaturating(final long a, final long b) {
         final long sum = a + b;
         return sum < 0 ? Long.MAX_VALUE : sum;
     }
@@ -34,7 +34,7 @@ final class Money {
      *
      * @return OVERFLOW if tick times lot is not a whole number of quote base units, or exceeds 63 bits.
      */
-    static long notionalPerTickLot(final long tickSize, final long lotSize) {
+    public static long notionalPerTickLot(final long tickSize, final long lotSize) {
         final long tickOnes = tickSize / UNITS_PER_ONE;
         final long tickRest = tickSize % UNITS_PER_ONE;
         final long lotOnes = lotSize / UNITS_PER_ONE;
@@ -53,7 +53,7 @@ final class Money {
      *
      * @return the fee; at most 3/10 of 2^63, so never an overflow.
      */
-    static long fee(
+    public static long fee(
             final long made,
             final int makerRate,
             final long taken,
@@ -73,7 +73,7 @@ final class Money {
     }
 
     /** The fee on one notional, rounded up as in {@link #fee(long, int, long, int, long, int)}. */
-    static long fee(final long notional, final int rate) {
+    public static long fee(final long notional, final int rate) {
         final long whole = notional / PARTS_PER_MILLION;
         return whole * rate + roundUp((notional - whole * PARTS_PER_MILLION) * rate);
     }
@@ -83,7 +83,7 @@ final class Money {
     }
 
     /** Returns value x partsPerMillion / 10^6, rounded down. The rate must not exceed one million. */
-    static long share(final long value, final int partsPerMillion) {
+    public static long share(final long value, final int partsPerMillion) {
         return value / PARTS_PER_MILLION * partsPerMillion
                 + value % PARTS_PER_MILLION * partsPerMillion / PARTS_PER_MILLION;
     }

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles NewOco, which places a limit order and a stop order that cancel each other. The limit leg carries the larger
  * of the two holds; the stop leg holds nothing while it is linked.
  */
-final class NewOcoHandler implements CommandHandler {
+public final class NewOcoHandler implements CommandHandler {
     private final NewOcoDecoder decoder = new NewOcoDecoder();
     private final ClientOrderId limitId = new ClientOrderId();
     private final ClientOrderId stopId = new ClientOrderId();
@@ -20,7 +20,7 @@ final class NewOcoHandler implements CommandHandler {
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
 
-    NewOcoHandler(
+    public NewOcoHandler(
             final ExchangeState state,
             final OrderFactory orders,
             final OrderAcceptance acceptance,

@@ -9,14 +9,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles NewOrder: validates the order, holds funds for its worst case, and then executes it or adds it to the trigger
  * book. {@link ReplaceOrderHandler} uses the same steps.
  */
-final class NewOrderHandler implements CommandHandler {
+public final class NewOrderHandler implements CommandHandler {
     final OrderDraft draft;
 
     private final ExchangeState state;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
 
-    NewOrderHandler(
+    public NewOrderHandler(
             final ExchangeState state,
             final OrderFactory orders,
             final OrderAcceptance acceptance,

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Arrays;
 
 /** Handles NewOrderList, which atomically places an OCO pair, or an entry with one or two exits. */
-final class NewOrderListHandler implements CommandHandler {
+public final class NewOrderListHandler implements CommandHandler {
     private static final int MAX_ORDERS = 3;
 
     private final NewOrderListDecoder decoder = new NewOrderListDecoder();
@@ -30,7 +30,7 @@ final class NewOrderListHandler implements CommandHandler {
     /** The stop leg; null if the list has no OCO pair. */
     private EngineOrder stop;
 
-    NewOrderListHandler(
+    public NewOrderListHandler(
             final ExchangeState state,
             final OrderFactory factory,
             final OrderAcceptance acceptance,

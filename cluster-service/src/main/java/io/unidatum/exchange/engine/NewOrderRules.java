@@ -18,7 +18,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Validates the combinations of fields in a NewOrder, independently of balances and the order book. What a plain order
  * needs is read directly from the array of the {@link Command}.
  */
-final class NewOrderRules {
+public final class NewOrderRules {
 
     /** The side, type, time in force and self-trade prevention are consecutive bytes, which are read as one word. */
     private static final int CODES = NewOrderDecoder.sideEncodingOffset();
@@ -46,7 +46,7 @@ final class NewOrderRules {
     }
 
     /** Whether every enum field and flag has a known value. */
-    static boolean areEnumsKnown(final NewOrderDecoder order, final ExchangeState state) {
+    public static boolean areEnumsKnown(final NewOrderDecoder order, final ExchangeState state) {
         return order.side() != Side.SBE_UNKNOWN
                 && order.side() != Side.NULL_VAL
                 && order.orderType() != OrderType.SBE_UNKNOWN
@@ -61,7 +61,7 @@ final class NewOrderRules {
      * Detects the common case: a GTC or IOC limit order with no other options. Only its price, quantity and client
      * order id remain to be checked. Raw bytes are compared because decoding the enums is slower.
      */
-    static boolean isPlainLimit(final NewOrderDecoder order, final int codes) {
+    public static boolean isPlainLimit(final NewOrderDecoder order, final int codes) {
         final int side = codes & 0xff;
         final int timeInForce = codes >>> TIME_IN_FORCE_SHIFT & 0xff;
         final int prevention = codes >>> PREVENTION_SHIFT & 0xff;
@@ -73,22 +73,22 @@ final class NewOrderRules {
     }
 
     /** Reads the raw bytes of the order's enums. */
-    static int codes(final NewOrderDecoder order) {
+    public static int codes(final NewOrderDecoder order) {
         return getInt(order.buffer().byteArray(), order.offset() + CODES);
     }
 
     /** The side in {@link #codes} that are known to be valid. */
-    static BookSide side(final int codes) {
+    public static BookSide side(final int codes) {
         return (codes & 0xff) == BUY ? BookSide.BUY : BookSide.SELL;
     }
 
     /** The time in force in the {@link #codes} of a plain limit order. */
-    static TimeInForce plainTimeInForce(final int codes) {
+    public static TimeInForce plainTimeInForce(final int codes) {
         return (codes >>> TIME_IN_FORCE_SHIFT & 0xff) == GTC ? TimeInForce.GTC : TimeInForce.IOC;
     }
 
     /** Whether the order uses only features of encoding version 1: limit or market, GTC or IOC, and no options. */
-    static boolean isPlain(final NewOrderDecoder order) {
+    public static boolean isPlain(final NewOrderDecoder order) {
         final OrderType type = order.orderType();
         final TimeInForce timeInForce = order.timeInForce();
         final SelfTradePrevention prevention = SelfTrades.chosen(order.selfTradePreventionRaw());
@@ -112,7 +112,7 @@ final class NewOrderRules {
     }
 
     /** Whether type, time in force and flags are compatible. */
-    static boolean isSupported(final NewOrderDecoder order) {
+    public static boolean isSupported(final NewOrderDecoder order) {
         if (order.flags().persistent() && !OrderTypes.stopsLoss(order.orderType())) {
             return false;
         }
@@ -124,7 +124,7 @@ final class NewOrderRules {
     }
 
     /** Checks the price, stop price, trailing distance, display quantity and expiry, in this order. */
-    static RejectReason checkPrices(final NewOrderDecoder order, final Instrument instrument, final long now) {
+    public static RejectReason checkPrices(final NewOrderDecoder order, final Instrument instrument, final long now) {
         final OrderType type = order.orderType();
         RejectReason reason = RejectReason.NONE;
         if (OrderTypes.hasLimitPrice(type)) {
@@ -150,7 +150,7 @@ final class NewOrderRules {
     }
 
     /** Checks the order's size, which is either a quantity or a quote amount. */
-    static RejectReason checkQuantity(final NewOrderDecoder order, final Instrument instrument) {
+    public static RejectReason checkQuantity(final NewOrderDecoder order, final Instrument instrument) {
         if (order.quoteAmount() == 0) {
             return OrderRules.checkQuantity(instrument, order.quantity());
         }
@@ -160,7 +160,7 @@ final class NewOrderRules {
         return valid ? RejectReason.NONE : RejectReason.INVALID_QUOTE_AMOUNT;
     }
 
-    static long trailingOffset(final NewOrderDecoder order) {
+    public static long trailingOffset(final NewOrderDecoder order) {
         if (order.actingVersion() < NewOrderDecoder.trailingOffsetSinceVersion()) {
             return 0;
         }
@@ -169,7 +169,7 @@ final class NewOrderRules {
         return offset == NewOrderDecoder.trailingOffsetNullValue() ? 0 : offset;
     }
 
-    static int trailingRate(final NewOrderDecoder order) {
+    public static int trailingRate(final NewOrderDecoder order) {
         if (order.actingVersion() < NewOrderDecoder.trailingRateSinceVersion()) {
             return 0;
         }

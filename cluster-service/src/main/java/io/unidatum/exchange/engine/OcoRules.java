@@ -6,10 +6,10 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Validates the combinations of fields in a NewOco, independently of balances and the order book. */
-final class OcoRules {
+public final class OcoRules {
     private OcoRules() {}
 
-    static RejectReason check(
+    public static RejectReason check(
             final NewOcoDecoder oco, final Instrument instrument, final long now, final ExchangeState state) {
         if (!areEnumsKnown(oco, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import java.util.function.Consumer;
 
 /** All open orders, by id, by client order id and in the lists of their accounts. */
-final class OpenOrders {
+public final class OpenOrders {
     private final OrderPool orders;
     private final OrderIndex byId;
     private final ClientOrderIndex byClientId;
@@ -28,42 +28,42 @@ final class OpenOrders {
         this.quantities = quantities;
     }
 
-    int size() {
+    public int size() {
         return byId.size();
     }
 
     /** The account's open order; null if the id is unknown or another account's. */
-    EngineOrder get(final Account account, final long orderId) {
+    public EngineOrder get(final Account account, final long orderId) {
         final EngineOrder order = get(orderId);
         return order == null || order.account != account ? null : order;
     }
 
     /** An open order of any account; null if the id is unknown. */
-    EngineOrder get(final long orderId) {
+    public EngineOrder get(final long orderId) {
         return barrier.preserve(byId.find(orderId));
     }
 
-    EngineOrder get(final Account account, final ClientOrderId clientOrderId) {
+    public EngineOrder get(final Account account, final ClientOrderId clientOrderId) {
         return clientOrderId.isEmpty() ? null : barrier.preserve(byClientId.find(account, clientOrderId));
     }
 
     /** Returns the order that most likely has this id, or null; see {@link Lookahead}. */
-    EngineOrder likely(final long orderId) {
+    public EngineOrder likely(final long orderId) {
         return byId.likely(orderId);
     }
 
     /** The index by client order id, exposed for {@link Lookahead}. */
-    HashIndex byClientIdIndex() {
+    public HashIndex byClientIdIndex() {
         return byClientId.index();
     }
 
     /** Prefetches the index entries and list links needed to remove an order; see {@link Lookahead}. */
-    long touch(final EngineOrder order) {
+    public long touch(final EngineOrder order) {
         return byClientId.index().touch(order.clientHash) + byAccount.touch(order);
     }
 
     /** Visits all open orders in an unspecified order. */
-    void forEach(final Consumer<EngineOrder> consumer) {
+    public void forEach(final Consumer<EngineOrder> consumer) {
         for (int number = 0; number < orders.count(); number++) {
             if (orders.get(number).registered) {
                 consumer.accept(orders.get(number));
@@ -71,20 +71,20 @@ final class OpenOrders {
         }
     }
 
-    void add(final EngineOrder order) {
+    public void add(final EngineOrder order) {
         index(order);
         byAccount.add(order);
         quantities.recount(order);
     }
 
     /** Adds an order from a snapshot. The caller must call {@link AccountOrders#sort} after loading all orders. */
-    void restore(final EngineOrder order) {
+    public void restore(final EngineOrder order) {
         index(order);
         byAccount.append(order);
         quantities.recount(order);
     }
 
-    void remove(final EngineOrder order) {
+    public void remove(final EngineOrder order) {
         order.registered = false;
         order.account.openOrders--;
         order.account.master.firmOrders--;

@@ -4,7 +4,7 @@ package io.unidatum.exchange.engine;
  * Tracks each account's open quantity by instrument and side, for position limits. Only accounts with limits are
  * tracked. Code that changes an open order's leaves quantity must call {@link #recount} afterwards.
  */
-final class OpenQuantities {
+public final class OpenQuantities {
     private final AccountPositions positions;
     private final AccountOrders accountOrders;
 
@@ -14,21 +14,21 @@ final class OpenQuantities {
     }
 
     /** Updates an order's contribution, which is its leaves quantity while it is open and zero afterwards. */
-    void recount(final EngineOrder order) {
+    public void recount(final EngineOrder order) {
         if (order.account.limited) {
             count(order, order.registered ? openLots(order) : 0);
         }
     }
 
     /** Counts all orders of an account. */
-    void recountAll(final Account account) {
+    public void recountAll(final Account account) {
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             recount(order);
         }
     }
 
     /** Starts or stops tracking an account's open quantities. */
-    void keep(final Account account, final boolean limited) {
+    public void keep(final Account account, final boolean limited) {
         if (account.limited == limited) {
             return;
         }

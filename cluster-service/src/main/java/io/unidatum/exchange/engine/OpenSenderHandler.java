@@ -6,11 +6,11 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.BitUtil;
 
 /** Handles OpenSender. It writes no event, because no reader of the journal needs to know the senders. */
-final class OpenSenderHandler implements CommandHandler {
+public final class OpenSenderHandler implements CommandHandler {
     private final OpenSenderDecoder decoder = new OpenSenderDecoder();
     private final ExchangeState state;
 
-    OpenSenderHandler(final ExchangeState state) {
+    public OpenSenderHandler(final ExchangeState state) {
         this.state = state;
     }
 

@@ -3,12 +3,12 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Accepts validated orders: assigns their ids, places their holds and writes the acceptance events. */
-final class OrderAcceptance {
+public final class OrderAcceptance {
     private final ExchangeState state;
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
 
-    OrderAcceptance(final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
+    public OrderAcceptance(final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
         this.state = state;
         this.events = events;
         this.specialEvents = specialEvents;

@@ -18,7 +18,7 @@ import io.unidatum.exchange.sbe.event.OrderRestedEncoder;
  * Writes order events other than trades. Each event is written after the state change, directly into the frame; see
  * {@link LittleEndian}.
  */
-final class OrderEvents {
+public final class OrderEvents {
     /** Length of the block in schema version 0. */
     private static final int AMENDED_LENGTH_0 = OrderAmendedEncoder.oldDisplayedEncodingOffset();
 
@@ -29,12 +29,12 @@ final class OrderEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
 
-    OrderEvents(final JournalFramer framer, final OriginWriter origin) {
+    public OrderEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void accepted(final EngineOrder order) {
+    public void accepted(final EngineOrder order) {
         final Account account = order.account;
         final Instrument instrument = order.instrument;
         final int balance = account.find(order.heldAsset());
@@ -62,7 +62,7 @@ final class OrderEvents {
         clientOrderId.copyFrom(order).write(to, at + OrderAcceptedEncoder.clientOrderIdEncodingOffset());
     }
 
-    void rested(final EngineOrder order) {
+    public void rested(final EngineOrder order) {
         final Instrument instrument = order.instrument;
         final int at = framer.event(OrderRestedEncoder.TEMPLATE_ID, OrderRestedEncoder.BLOCK_LENGTH);
         final byte[] to = framer.bytes();
@@ -75,7 +75,7 @@ final class OrderEvents {
     }
 
     /** Writes a cancellation after the hold was released. For a resting iceberg it includes the displayed quantity. */
-    void cancelled(
+    public void cancelled(
             final EngineOrder order,
             final CancelReason reason,
             final boolean wasResting,
@@ -118,7 +118,7 @@ final class OrderEvents {
     }
 
     /** Writes an amendment after it was applied. Orders outside the book consume no instrument sequence. */
-    void amended(
+    public void amended(
             final EngineOrder order,
             final long oldTicks,
             final long oldLeavesLots,
@@ -128,7 +128,7 @@ final class OrderEvents {
     }
 
     /** As above. The stop price is reported if the order is outside the book, or if the amendment has moved it. */
-    void amended(
+    public void amended(
             final EngineOrder order,
             final long oldTicks,
             final long oldLeavesLots,

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /** Executes accepted, amended and triggered orders against the book, and then rests, cancels or closes them. */
-final class OrderExecution implements MarketResumption {
+public final class OrderExecution implements MarketResumption {
     private final ExchangeState state;
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
@@ -21,7 +21,7 @@ final class OrderExecution implements MarketResumption {
     /** The lots that self-trade prevention last removed from the order being executed. */
     private long decrementedLots;
 
-    OrderExecution(
+    public OrderExecution(
             final ExchangeState state,
             final OrderEvents events,
             final SpecialOrderEvents specialEvents,
@@ -36,28 +36,28 @@ final class OrderExecution implements MarketResumption {
         cascade = new TriggerCascade(state, events, specialEvents, this, exits);
     }
 
-    TriggerCascade cascade() {
+    public TriggerCascade cascade() {
         return cascade;
     }
 
-    MakerProtections protections() {
+    public MakerProtections protections() {
         return protections;
     }
 
-    StopLosses stopLosses() {
+    public StopLosses stopLosses() {
         return stopLosses;
     }
 
-    AuctionEntrants entrants() {
+    public AuctionEntrants entrants() {
         return entrants;
     }
 
-    Exits exits() {
+    public Exits exits() {
         return exits;
     }
 
     /** Executes an accepted order, or adds it to the trigger book if it is conditional. */
-    void begin(final EngineOrder order, final Outcome outcome) {
+    public void begin(final EngineOrder order, final Outcome outcome) {
         if (order.isConditional()) {
             startWaiting(order);
             outcome.order(order, OrderStatus.NEW);
@@ -68,7 +68,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     /** Starts an OCO pair. The stop is checked against the last price only after the first leg has been started. */
-    void beginPair(final EngineOrder first, final EngineOrder stop, final Outcome outcome) {
+    public void beginPair(final EngineOrder first, final EngineOrder stop, final Outcome outcome) {
         startWaiting(stop);
         final long stopId = stop.id;
         begin(first, outcome);
@@ -79,7 +79,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     /** Registers an accepted exit as pending until its entry fills. */
-    void startPending(final EngineOrder order) {
+    public void startPending(final EngineOrder order) {
         order.instrument.triggers.addPending(order);
         register(order);
     }
@@ -91,7 +91,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     /** Injects the component that halts instruments. Called once. */
-    void market(final MarketStatus marketStatus) {
+    public void market(final MarketStatus marketStatus) {
         market = marketStatus;
     }
 
@@ -106,7 +106,7 @@ final class OrderExecution implements MarketResumption {
     }
 
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
-    void execute(final EngineOrder order, final Outcome outcome) {
+    public void execute(final EngineOrder order, final Outcome outcome) {
         final Instrument instrument = order.instrument;
         if (!order.special || passesPreMatchChecks(order, outcome)) {
             place(order, outcome);
@@ -182,7 +182,7 @@ final class OrderExecution implements MarketResumption {
      * @param order an order that is open or being executed.
      * @param outcome receives the order's final state; null if the command is not about this order.
      */
-    void cancel(final EngineOrder order, final CancelReason reason, final Outcome outcome) {
+    public void cancel(final EngineOrder order, final CancelReason reason, final Outcome outcome) {
         state.barrier.preserve(order);
         final boolean wasResting = order.isResting();
         if (wasResting) {

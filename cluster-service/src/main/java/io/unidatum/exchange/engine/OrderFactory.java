@@ -5,10 +5,10 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /** Creates orders with their firm's fee rates. The id and hold are assigned later, on acceptance. */
-final class OrderFactory {
+public final class OrderFactory {
     private final ExchangeState state;
 
-    OrderFactory(final ExchangeState state) {
+    public OrderFactory(final ExchangeState state) {
         this.state = state;
     }
 

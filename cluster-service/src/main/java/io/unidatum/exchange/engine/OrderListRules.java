@@ -6,11 +6,11 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Validates the combinations of orders in a list. In an OCO pair, the stop is always the second order. */
-final class OrderListRules {
+public final class OrderListRules {
     private OrderListRules() {}
 
     /** Whether an order can wait for an entry, which requires its full hold to be known in advance. */
-    static boolean mayBePending(final EngineOrder order) {
+    public static boolean mayBePending(final EngineOrder order) {
         return order.type() != OrderType.TRAILING_STOP
                 && order.quoteAmount == 0
                 && order.display() == 0
@@ -25,7 +25,7 @@ final class OrderListRules {
         return OrderTypes.takesProfit(order.type()) || order.isLimit() && order.mayRest && order.display() == 0;
     }
 
-    static boolean isPair(final EngineOrder first, final EngineOrder stop) {
+    public static boolean isPair(final EngineOrder first, final EngineOrder stop) {
         return takesProfit(first)
                 && OrderTypes.stopsLoss(stop.type())
                 && first.side() == stop.side()
@@ -36,7 +36,7 @@ final class OrderListRules {
      * Whether an OCO pair's prices are valid: the first leg's price is more favourable than the stop's trigger, and the
      * stop stays funded.
      */
-    static boolean areApart(final EngineOrder first, final EngineOrder stop) {
+    public static boolean areApart(final EngineOrder first, final EngineOrder stop) {
         return isBetter(first, level(first), stop.stopTicks) && staysFunded(stop, stop.price(), first.price());
     }
 
@@ -44,7 +44,7 @@ final class OrderListRules {
      * Whether the shared hold of a pair still covers a persistent buy stop after its take-profit order has partly
      * filled. This requires the take-profit price to be below the stop's price. All other stops pass.
      */
-    static boolean staysFunded(final EngineOrder stop, final long ticks, final long takeProfitTicks) {
+    public static boolean staysFunded(final EngineOrder stop, final long ticks, final long takeProfitTicks) {
         return !stop.has(OrderFlag.PERSISTENT) || !stop.isBuy() || ticks > takeProfitTicks;
     }
 
@@ -52,14 +52,14 @@ final class OrderListRules {
      * Whether the prices of a linked order can be amended. This is allowed for exits, and for both legs of a pair that
      * has a persistent stop.
      */
-    static boolean mayMove(final EngineOrder order) {
+    public static boolean mayMove(final EngineOrder order) {
         return order.isExit()
                 || order.has(OrderFlag.PERSISTENT)
                 || order.linked != null && order.linked.has(OrderFlag.PERSISTENT);
     }
 
     /** Checks the new prices of a tied order, in ticks, against its entry and its other leg. */
-    static RejectReason checkMove(final EngineOrder order, final long ticks, final long stopTicks) {
+    public static RejectReason checkMove(final EngineOrder order, final long ticks, final long stopTicks) {
         final long level = order.isConditional() ? stopTicks : ticks;
         final EngineOrder entry = order.openEntry();
         // An active stop-loss may pass its entry's price, to lock in a profit.
@@ -81,7 +81,7 @@ final class OrderListRules {
     }
 
     /** Whether an order is a valid exit: opposite to the entry, and priced at a profit or, for a stop, at a loss. */
-    static boolean isExitOf(final EngineOrder exit, final EngineOrder entry) {
+    public static boolean isExitOf(final EngineOrder exit, final EngineOrder entry) {
         return isExitOf(exit, level(exit), entry);
     }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * reused in the order of their numbers, which is roughly that of their addresses. A growing book then fills memory page
  * by page, however its earlier orders were cancelled.
  */
-final class OrderPool {
+public final class OrderPool {
     private static final int INITIAL_CAPACITY = 1024;
     private static final int MAX_RECENT = 256;
 
@@ -29,12 +29,12 @@ final class OrderPool {
     private ListPart freeParts;
 
     /** Returns the order with the given {@link EngineOrder#number}. */
-    EngineOrder get(final int number) {
+    public EngineOrder get(final int number) {
         return orders[number];
     }
 
     /** The number of orders allocated, whether in use or free. All order numbers are below it. */
-    int count() {
+    public int count() {
         return count;
     }
 
@@ -43,7 +43,7 @@ final class OrderPool {
         return orders.length;
     }
 
-    EngineOrder acquire() {
+    public EngineOrder acquire() {
         if (recentCount > 0) {
             return recent[--recentCount];
         }
@@ -51,7 +51,7 @@ final class OrderPool {
     }
 
     /** Prefetches the idle orders that will be acquired next; see {@link Lookahead}. */
-    long touch(final int wanted) {
+    public long touch(final int wanted) {
         long read = 0;
         int missing = Math.min(wanted - recentCount, idleCount);
         for (int at = cursor; missing > 0 && at < Math.min(idle.length, cursor + wanted); at++) {
@@ -63,7 +63,7 @@ final class OrderPool {
     }
 
     /** Attaches list state to an order. The list id is assigned when the list is accepted. */
-    ListPart enlist(final EngineOrder order, final ListType type, final int size) {
+    public ListPart enlist(final EngineOrder order, final ListType type, final int size) {
         final ListPart part = freeParts == null ? new ListPart() : freeParts;
         freeParts = part.nextInPool;
         part.type = type;
@@ -78,7 +78,7 @@ final class OrderPool {
         return part;
     }
 
-    void release(final EngineOrder order) {
+    public void release(final EngineOrder order) {
         if (order.special | order.hasFills | order.budget != null | order.position != null) {
             clear(order);
         }

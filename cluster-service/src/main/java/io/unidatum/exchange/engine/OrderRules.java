@@ -4,10 +4,10 @@ import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** The rules that new and amended orders share. */
-final class OrderRules {
+public final class OrderRules {
     private OrderRules() {}
 
-    static RejectReason checkQuantity(final Instrument instrument, final long quantity) {
+    public static RejectReason checkQuantity(final Instrument instrument, final long quantity) {
         if (quantity <= 0) {
             return RejectReason.INVALID_QUANTITY;
         }
@@ -17,7 +17,7 @@ final class OrderRules {
         return quantity > instrument.maxOrderQuantity ? RejectReason.QUANTITY_TOO_LARGE : RejectReason.NONE;
     }
 
-    static RejectReason checkPrice(final Instrument instrument, final long price) {
+    public static RejectReason checkPrice(final Instrument instrument, final long price) {
         if (price <= 0) {
             return RejectReason.INVALID_PRICE;
         }
@@ -25,7 +25,7 @@ final class OrderRules {
     }
 
     /** Whether the instrument's status allows triggered orders to execute. */
-    static boolean acceptsTriggeredOrders(final Instrument instrument) {
+    public static boolean acceptsTriggeredOrders(final Instrument instrument) {
         return OrderTypes.acceptsTriggeredOrders(instrument.status);
     }
 }

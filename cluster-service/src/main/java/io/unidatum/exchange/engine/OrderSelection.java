@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** The ids of the open orders that meet a condition, by instrument and side. One scan finds them. Allocates. */
-final class OrderSelection {
+public final class OrderSelection {
     /** For each instrument's slot, its buy orders and then its sell orders; null where there are none. */
     private final IdHeap[] heaps;
 
     private int size;
 
-    OrderSelection(final ExchangeState state, final Predicate<EngineOrder> condition) {
+    public OrderSelection(final ExchangeState state, final Predicate<EngineOrder> condition) {
         heaps = new IdHeap[2 * state.instruments.size()];
         state.openOrders.forEach(order -> {
             if (condition.test(order)) {
@@ -28,7 +28,7 @@ final class OrderSelection {
     }
 
     /** Hands over the ids of one side of an instrument, which may be none. */
-    IdHeap ids(final Instrument instrument, final boolean isBuy) {
+    public IdHeap ids(final Instrument instrument, final boolean isBuy) {
         final IdHeap heap = heaps[index(instrument, isBuy)];
         return heap == null ? new IdHeap() : heap;
     }

@@ -3,13 +3,13 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** A filter that selects the buy side, the sell side or both. */
-enum OrderSides {
+public enum OrderSides {
     BUY,
     SELL,
     BOTH;
 
     /** Translates the protocol's value, of which NULL_VAL means both sides; null if it is unknown. */
-    static OrderSides of(final Side side) {
+    public static OrderSides of(final Side side) {
         return switch (side) {
             case BUY -> BUY;
             case SELL -> SELL;

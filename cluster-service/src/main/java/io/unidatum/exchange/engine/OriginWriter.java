@@ -4,10 +4,10 @@ import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.OriginEncoder;
 
 /** Writes an event's origin, which identifies the command that caused it. */
-final class OriginWriter {
+public final class OriginWriter {
     private final Command command;
 
-    OriginWriter(final Command command) {
+    public OriginWriter(final Command command) {
         this.command = command;
     }
 

@@ -5,27 +5,27 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** The result of a command. It has a fixed size, so that it can be stored for retries. */
-final class Outcome {
+public final class Outcome {
     /** Set only by TestOrder, whose outcome is not stored. */
-    final TestedTerms tested = new TestedTerms();
+    public final TestedTerms tested = new TestedTerms();
 
-    int rejectReason;
-    short orderStatus;
-    short cancelReason;
-    long orderId;
-    long filledQuantity;
-    long leavesQuantity;
-    long filledNotional;
-    long fee;
-    long firstSequence;
-    long lastSequence;
-    long time;
+    public int rejectReason;
+    public short orderStatus;
+    public short cancelReason;
+    public long orderId;
+    public long filledQuantity;
+    public long leavesQuantity;
+    public long filledNotional;
+    public long fee;
+    public long firstSequence;
+    public long lastSequence;
+    public long time;
 
     /** Whether this is the stored outcome of an earlier copy of the command. */
-    boolean isReplayed;
+    public boolean isReplayed;
 
     /** Clears the result of the previous command. */
-    void reset(final long now) {
+    public void reset(final long now) {
         rejectReason = RejectReason.NONE.value();
         orderStatus = OrderStatus.NULL_VAL.value();
         cancelReason = CancelReason.NULL_VAL.value();
@@ -40,12 +40,12 @@ final class Outcome {
         isReplayed = false;
     }
 
-    void reject(final RejectReason reason) {
+    public void reject(final RejectReason reason) {
         rejectReason = reason.value();
     }
 
     /** Copies the state of an open or filled order. */
-    void order(final EngineOrder order, final OrderStatus status) {
+    public void order(final EngineOrder order, final OrderStatus status) {
         orderStatus = status.value();
         orderId = order.id;
         filledQuantity = order.filledQuantity();
@@ -55,7 +55,7 @@ final class Outcome {
     }
 
     /** Sets the fields of a {@link io.unidatum.exchange.protocol.QuoteSummary}. */
-    void quotes(
+    public void quotes(
             final long firstOrderId,
             final long keptLevels,
             final long skippedLevels,
@@ -69,7 +69,7 @@ final class Outcome {
     }
 
     /** Copies the state of an order whose remaining quantity has just been cancelled. */
-    void cancelledOrder(final EngineOrder order, final CancelReason reason) {
+    public void cancelledOrder(final EngineOrder order, final CancelReason reason) {
         order(order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
         leavesQuantity = 0;
         cancelReason = reason.value();

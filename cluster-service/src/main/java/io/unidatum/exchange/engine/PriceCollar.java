@@ -8,14 +8,14 @@ import io.unidatum.exchange.book.PriceLevel;
  * the start of the command, so a whole trigger cascade is measured from its starting point. Within a command, only an
  * auction sets a new reference.
  */
-final class PriceCollar {
+public final class PriceCollar {
     private PriceCollar() {}
 
     /**
      * Returns the worst price at which an order may trade: the tighter of its own limit and the collar. Call before
      * each execution in an instrument that has a collar.
      */
-    static long worstTicks(final EngineOrder order, final long commandNumber) {
+    public static long worstTicks(final EngineOrder order, final long commandNumber) {
         final Instrument instrument = order.instrument;
         if (instrument.collarCommand != commandNumber) {
             instrument.collarCommand = commandNumber;
@@ -45,7 +45,7 @@ final class PriceCollar {
      *
      * @param order a matched order that has open quantity and is not resting.
      */
-    static boolean hasStopped(final EngineOrder order, final long worstTicks) {
+    public static boolean hasStopped(final EngineOrder order, final long worstTicks) {
         return worstTicks != order.price() && reaches(order);
     }
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Maps public keys to roles. */
-final class Principals {
+public final class Principals {
     /** A key's role. A revoked key is kept as a disabled grant. */
-    record Grant(PrincipalKey key, Role role, boolean enabled) {}
+    public record Grant(PrincipalKey key, Role role, boolean enabled) {}
 
     private final Map<PrincipalKey, Grant> grants = new HashMap<>();
 
@@ -18,16 +18,16 @@ final class Principals {
 
     private Grant lastGrant;
 
-    boolean isFull() {
+    public boolean isFull() {
         return grants.size() >= EngineLimits.MAX_PRINCIPALS;
     }
 
-    boolean contains(final PrincipalKey key) {
+    public boolean contains(final PrincipalKey key) {
         return grants.containsKey(key);
     }
 
     /** The key's current role; null if it has none. */
-    Role roleOf(final PrincipalKey key) {
+    public Role roleOf(final PrincipalKey key) {
         if (key != lastKey) {
             lastGrant = grants.get(key);
             lastKey = key;
@@ -36,14 +36,14 @@ final class Principals {
         return grant == null || !grant.enabled() ? null : grant.role();
     }
 
-    void set(final PrincipalKey key, final Role role, final boolean enabled) {
+    public void set(final PrincipalKey key, final Role role, final boolean enabled) {
         lastKey = null;
         lastGrant = null;
         grants.put(key, new Grant(key, role, enabled));
     }
 
     /** Whether this change would leave the exchange without an enabled operator. */
-    boolean wouldRemoveLastOperator(final PrincipalKey key, final Role role, final boolean enabled) {
+    public boolean wouldRemoveLastOperator(final PrincipalKey key, final Role role, final boolean enabled) {
         if (role == Role.OPERATOR && enabled) {
             return false;
         }
@@ -56,7 +56,7 @@ final class Principals {
     }
 
     /** Returns all grants, sorted by the unsigned words of their keys. */
-    List<Grant> sorted() {
+    public List<Grant> sorted() {
         final List<Grant> sorted = new ArrayList<>(grants.values());
         sorted.sort((a, b) -> compare(a.key(), b.key()));
         return sorted;

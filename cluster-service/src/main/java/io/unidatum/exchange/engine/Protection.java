@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.BookSide;
 
 /** Computes a market order's protection price, the worst price at which it may trade. */
-final class Protection {
+public final class Protection {
     private Protection() {}
 
     /**
@@ -12,7 +12,7 @@ final class Protection {
      * @param ticks the best opposite price or the trigger price.
      * @return the price in ticks, or {@link Money#OVERFLOW} if it is out of range.
      */
-    static long ticks(final Instrument instrument, final BookSide side, final long ticks) {
+    public static long ticks(final Instrument instrument, final BookSide side, final long ticks) {
         final long band = Money.share(ticks, instrument.protectionBand);
         final long protection = side == BookSide.BUY ? Money.add(ticks, band) : ticks - band;
         return Money.multiply(protection, instrument.tickSize) == Money.OVERFLOW ? Money.OVERFLOW : protection;

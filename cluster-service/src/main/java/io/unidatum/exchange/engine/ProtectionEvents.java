@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.ConnectionChangedEncoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetEncoder;
 
 /** Writes events for account risk limits, logical connections and dead-man timers. */
-final class ProtectionEvents {
+public final class ProtectionEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -16,13 +16,13 @@ final class ProtectionEvents {
     private final ConnectionChangedEncoder connectionChanged = new ConnectionChangedEncoder();
     private final DeadManTimerSetEncoder timerSet = new DeadManTimerSetEncoder();
 
-    ProtectionEvents(final JournalFramer framer, final OriginWriter origin) {
+    public ProtectionEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes a change of limits. Instrument id 0 means the account's defaults, and null means no limits. */
-    void limitsChanged(
+    public void limitsChanged(
             final Account account, final long instrumentId, final RiskLimits limits, final FixedText reason) {
         limitsChanged
                 .wrapAndApplyHeader(
@@ -40,7 +40,7 @@ final class ProtectionEvents {
                 limitsChanged.buffer(), limitsChanged.offset() + AccountLimitsChangedEncoder.reasonEncodingOffset());
     }
 
-    void connectionChanged(final Connection connection, final ConnectionState state) {
+    public void connectionChanged(final Connection connection, final ConnectionState state) {
         connectionChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),
@@ -56,7 +56,7 @@ final class ProtectionEvents {
         origin.write(connectionChanged.origin());
     }
 
-    void deadManTimerSet(final Account account, final long timeoutNs, final long deadline) {
+    public void deadManTimerSet(final Account account, final long timeoutNs, final long deadline) {
         final int offset = account.deadManCoversFirm
                 ? framer.next(DeadManTimerSetEncoder.BLOCK_LENGTH, JournalFramer.VERSION_6)
                 : framer.next(DeadManTimerSetEncoder.coversFirmEncodingOffset(), JournalFramer.VERSION_1);

@@ -5,8 +5,8 @@ package io.unidatum.exchange.engine;
  * mass cancel covers. The instrument accepts no orders and does not trade meanwhile. Every open order on a covered side
  * is therefore still to be cancelled, and the sides are all that a snapshot needs.
  */
-final class Purge {
-    final Instrument instrument;
+public final class Purge {
+    public final Instrument instrument;
 
     /** The ids of the buy orders to cancel, some of which may have closed since; null if the side is not covered. */
     private IdHeap buys;
@@ -17,12 +17,12 @@ final class Purge {
         this.instrument = instrument;
     }
 
-    boolean covers(final boolean isBuy) {
+    public boolean covers(final boolean isBuy) {
         return (isBuy ? buys : sells) != null;
     }
 
     /** Covers a side, given the ids of all its open orders. */
-    void cover(final boolean isBuy, final IdHeap ids) {
+    public void cover(final boolean isBuy, final IdHeap ids) {
         if (isBuy) {
             buys = ids;
         } else {
@@ -31,7 +31,7 @@ final class Purge {
     }
 
     /** Returns the open order with the lowest id on the covered sides, or null if none is left. */
-    EngineOrder firstCovered(final OpenOrders openOrders) {
+    public EngineOrder firstCovered(final OpenOrders openOrders) {
         final EngineOrder buy = firstOpen(buys, openOrders);
         final EngineOrder sell = firstOpen(sells, openOrders);
         return buy == null || sell != null && sell.id < buy.id ? sell : buy;

@@ -5,11 +5,11 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /** The purges in progress, in the order in which they take turns. */
-final class Purges {
+public final class Purges {
     /** Tests lower this and the slice size, so that short histories have purges. */
-    int threshold = EngineLimits.PURGE_THRESHOLD;
+    public int threshold = EngineLimits.PURGE_THRESHOLD;
 
-    int sliceSize = EngineLimits.SLICE_SIZE;
+    public int sliceSize = EngineLimits.SLICE_SIZE;
 
     private final Queue<Purge> queue = new ArrayDeque<>();
     private final Deadlines deadlines;
@@ -18,21 +18,21 @@ final class Purges {
         this.deadlines = deadlines;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return queue.isEmpty();
     }
 
     /** The purge whose turn it is. There must be one. */
-    Purge first() {
+    public Purge first() {
         return queue.element();
     }
 
-    void forEach(final Consumer<Purge> consumer) {
+    public void forEach(final Consumer<Purge> consumer) {
         queue.forEach(consumer);
     }
 
     /** Returns an instrument's purge, which begins at the back of the queue unless it is already in progress. */
-    Purge begin(final Instrument instrument) {
+    public Purge begin(final Instrument instrument) {
         if (!instrument.isPurging()) {
             instrument.purge(new Purge(instrument));
             queue.add(instrument.purge());
@@ -42,11 +42,11 @@ final class Purges {
     }
 
     /** Moves the first purge to the back of the queue. */
-    void endTurn() {
+    public void endTurn() {
         queue.add(queue.remove());
     }
 
-    void endFirst() {
+    public void endFirst() {
         final Instrument instrument = queue.remove().instrument;
         instrument.purge(null);
         deadlines.scheduleExpiries(instrument);

@@ -3,20 +3,20 @@ package io.unidatum.exchange.engine;
 import java.util.Arrays;
 
 /** The open orders of an account's last mass quote in one instrument, by ascending id. */
-final class Quotes {
+public final class Quotes {
     /** The maximum number of levels in a mass quote. */
-    static final int MAX = 64;
+    public static final int MAX = 64;
 
     private static final int INITIAL_CAPACITY = 4;
 
     private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
     private int size;
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    EngineOrder get(final int index) {
+    public EngineOrder get(final int index) {
         return orders[index];
     }
 

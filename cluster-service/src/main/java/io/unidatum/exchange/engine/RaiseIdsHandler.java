@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Handles RaiseIds, which advances the id counters of a restored exchange past the ids issued before the loss, so that
  * none is reused. The change appears in the journal as a recorded state hash.
  */
-final class RaiseIdsHandler implements CommandHandler {
+public final class RaiseIdsHandler implements CommandHandler {
     /**
      * The maximum increase of an id counter, which is more than any exchange issues in a year. The limit keeps a typing
      * error from exhausting the id space.
@@ -18,7 +18,7 @@ final class RaiseIdsHandler implements CommandHandler {
     private final ExchangeState state;
     private final RecordStateHashHandler stateHash;
 
-    RaiseIdsHandler(final ExchangeState state, final RecordStateHashHandler stateHash) {
+    public RaiseIdsHandler(final ExchangeState state, final RecordStateHashHandler stateHash) {
         this.state = state;
         this.stateHash = stateHash;
     }

@@ -9,14 +9,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * state would stop trading for seconds, so from encoding version 10 on only its summary is hashed. The checksum of a
  * snapshot still covers all of it.
  */
-final class RecordStateHashHandler implements CommandHandler {
+public final class RecordStateHashHandler implements CommandHandler {
     private static final SnapshotSink DISCARD = (buffer, offset, length) -> {};
 
     private final ExchangeState state;
     private final SnapshotWriter snapshotWriter;
     private final AdminEvents events;
 
-    RecordStateHashHandler(final ExchangeState state, final SnapshotWriter snapshotWriter, final AdminEvents events) {
+    public RecordStateHashHandler(final ExchangeState state, final SnapshotWriter snapshotWriter, final AdminEvents events) {
         this.state = state;
         this.snapshotWriter = snapshotWriter;
         this.events = events;

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
 /** Limits a reduce-only order to the quantity that closes the account's position. */
-final class ReduceOnly {
+public final class ReduceOnly {
     private ReduceOnly() {}
 
     /** The number of lots that an order may trade without increasing the position. */
-    static long allowedLots(final AccountPositions positions, final EngineOrder order) {
+    public static long allowedLots(final AccountPositions positions, final EngineOrder order) {
         final AccountPosition position = positions.get(order.account, order.instrument);
         if (position == null) {
             return 0;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 
 /** Handles ReplaceOrder, which atomically cancels one order and places another. */
-final class ReplaceOrderHandler implements CommandHandler {
+public final class ReplaceOrderHandler implements CommandHandler {
     private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
@@ -14,7 +14,7 @@ final class ReplaceOrderHandler implements CommandHandler {
     /** A separate instance from the NewOrder handler, whose draft must never treat an order as cancelled. */
     private final NewOrderHandler newOrder;
 
-    ReplaceOrderHandler(
+    public ReplaceOrderHandler(
             final ExchangeState state,
             final OrderFactory orders,
             final OrderAcceptance acceptance,

@@ -5,12 +5,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 
 /** Handles ReportJournalSpace, which updates a node's disk space status. An unchanged status has no effect. */
-final class ReportJournalSpaceHandler implements CommandHandler {
+public final class ReportJournalSpaceHandler implements CommandHandler {
     private final ReportJournalSpaceDecoder decoder = new ReportJournalSpaceDecoder();
     private final JournalRetention retention;
     private final RetentionEvents events;
 
-    ReportJournalSpaceHandler(final ExchangeState state, final RetentionEvents events) {
+    public ReportJournalSpaceHandler(final ExchangeState state, final RetentionEvents events) {
         this.retention = state.retention;
         this.events = events;
     }

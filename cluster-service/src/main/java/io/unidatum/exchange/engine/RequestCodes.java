@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
 /** Packs a stored outcome's template id, reject reason, order status and cancel reason into one word. */
-final class RequestCodes {
+public final class RequestCodes {
     private static final int REASON_SHIFT = 16;
     private static final int STATUS_SHIFT = 32;
     private static final int CANCEL_SHIFT = 40;
@@ -15,19 +15,19 @@ final class RequestCodes {
                 | (long) outcome.cancelReason << CANCEL_SHIFT;
     }
 
-    static int templateId(final long codes) {
+    public static int templateId(final long codes) {
         return (int) codes & 0xffff;
     }
 
-    static int rejectReason(final long codes) {
+    public static int rejectReason(final long codes) {
         return (int) (codes >>> REASON_SHIFT) & 0xffff;
     }
 
-    static short orderStatus(final long codes) {
+    public static short orderStatus(final long codes) {
         return (short) ((codes >>> STATUS_SHIFT) & 0xff);
     }
 
-    static short cancelReason(final long codes) {
+    public static short cancelReason(final long codes) {
         return (short) ((codes >>> CANCEL_SHIFT) & 0xff);
     }
 }

@@ -10,7 +10,7 @@ import org.agrona.collections.Long2LongCounterMap;
  * <p>Time without a leader does not count; see {@link #prolong}. Records store cluster time minus {@code pausedNs}, so
  * an election extends all of them in constant time.
  */
-final class RequestStore {
+public final class RequestStore {
     private final RequestTable table = new RequestTable();
     private final RequestWheel wheel = new RequestWheel(table);
     private final RequestIndex index = new RequestIndex(table);
@@ -33,7 +33,7 @@ final class RequestStore {
     }
 
     /** Removes the records that have expired. */
-    void expire(final long now) {
+    public void expire(final long now) {
         final long tick = RequestWheel.tick(now - pausedNs);
         if (tick == currentTick) {
             return;
@@ -61,57 +61,57 @@ final class RequestStore {
      *
      * @param gapNs the leaderless time since the last call to {@link #expire}.
      */
-    void prolong(final long gapNs) {
+    public void prolong(final long gapNs) {
         if (size != 0) {
             pausedNs += gapNs >>> RequestWheel.TICK_SHIFT << RequestWheel.TICK_SHIFT;
         }
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return size >= capacity;
     }
 
     /** Finds the record of a request id; NONE if the request is not remembered. */
-    int find(final long idHigh, final long idLow) {
+    public int find(final long idHigh, final long idLow) {
         return index.find(hashing.of(idHigh, idLow), idHigh, idLow, currentTick);
     }
 
     /** Prefetches the index line for a hash; see {@link Lookahead}. */
-    long touch(final long hash) {
+    public long touch(final long hash) {
         return index.touch(hash);
     }
 
-    RequestTable table() {
+    public RequestTable table() {
         return table;
     }
 
-    RequestWheel wheel() {
+    public RequestWheel wheel() {
         return wheel;
     }
 
-    long currentTick() {
+    public long currentTick() {
         return currentTick;
     }
 
-    long pausedNs() {
+    public long pausedNs() {
         return pausedNs;
     }
 
-    long contentHash(final int record) {
+    public long contentHash(final int record) {
         return table.get(record, RequestTable.CONTENT_HASH);
     }
 
     /** The cluster time (ns) until which a request is kept, assuming no further leaderless gap. */
-    long validUntil(final int record) {
+    public long validUntil(final int record) {
         return table.get(record, RequestTable.VALID_UNTIL) + pausedNs;
     }
 
     /** Extends a record's lifetime after the request was retried with a later validUntil. */
-    void extend(final int record, final long clusterValidUntil) {
+    public void extend(final int record, final long clusterValidUntil) {
         final long validUntil = clusterValidUntil - pausedNs;
         final long before = table.get(record, RequestTable.VALID_UNTIL);
         if (validUntil > before) {
@@ -133,7 +133,7 @@ final class RequestStore {
     }
 
     /** Stores an outcome and returns its record. */
-    int remember(final Command command, final long contentHash, final Outcome outcome) {
+    public int remember(final Command command, final long contentHash, final Outcome outcome) {
         return remember(
                 command.requestIdHigh(),
                 command.requestIdLow(),
@@ -144,7 +144,7 @@ final class RequestStore {
                 outcome);
     }
 
-    int remember(
+    public int remember(
             final long idHigh,
             final long idLow,
             final long contentHash,
@@ -180,22 +180,22 @@ final class RequestStore {
     }
 
     /** Counts a new record against a firm's share of the reserve until it expires; see {@link RequestAdmission}. */
-    void chargeToReserve(final int record, final long firm) {
+    public void chargeToReserve(final int record, final long firm) {
         table.set(record, RequestTable.RESERVE_FIRM, firm);
         reserveByFirm.incrementAndGet(firm);
         reserveUsed++;
     }
 
-    int reserveUsed() {
+    public int reserveUsed() {
         return reserveUsed;
     }
 
-    long reserveUsedBy(final long firm) {
+    public long reserveUsedBy(final long firm) {
         return reserveByFirm.get(firm);
     }
 
     /** Reads a remembered outcome. */
-    void recall(final int record, final Outcome outcome) {
+    public void recall(final int record, final Outcome outcome) {
         final long codes = table.get(record, RequestTable.CODES);
         outcome.rejectReason = RequestCodes.rejectReason(codes);
         outcome.orderStatus = RequestCodes.orderStatus(codes);
@@ -214,7 +214,7 @@ final class RequestStore {
      * Returns a new array of all records in expiry order. Records that expire in the same tick keep their list order,
      * so that restoring them yields identical lists.
      */
-    int[] inOrder() {
+    public int[] inOrder() {
         final int[] records = new int[size];
         copy(records);
         return records;

@@ -7,28 +7,28 @@ import java.util.Arrays;
  * Records are grouped in chained pages of {@value #PAGE_RECORDS}, which keeps requests that expire together close in
  * memory. This class defines only the layout; {@link RequestStore} interprets the records.
  */
-final class RequestTable {
-    static final int NONE = -1;
-    static final int PAGE_RECORDS = 8;
-    static final int REQUEST_ID_HIGH = 0;
-    static final int REQUEST_ID_LOW = 1;
-    static final int CONTENT_HASH = 2;
-    static final int VALID_UNTIL = 3;
-    static final int ACCOUNT = 4;
-    static final int CODES = 5;
-    static final int ORDER_ID = 6;
-    static final int FILLED_QUANTITY = 7;
-    static final int LEAVES_QUANTITY = 8;
-    static final int FILLED_NOTIONAL = 9;
-    static final int FEE = 10;
-    static final int FIRST_SEQUENCE = 11;
-    static final int LAST_SEQUENCE = 12;
-    static final int TIME = 13;
+public final class RequestTable {
+    public static final int NONE = -1;
+    public static final int PAGE_RECORDS = 8;
+    public static final int REQUEST_ID_HIGH = 0;
+    public static final int REQUEST_ID_LOW = 1;
+    public static final int CONTENT_HASH = 2;
+    public static final int VALID_UNTIL = 3;
+    public static final int ACCOUNT = 4;
+    public static final int CODES = 5;
+    public static final int ORDER_ID = 6;
+    public static final int FILLED_QUANTITY = 7;
+    public static final int LEAVES_QUANTITY = 8;
+    public static final int FILLED_NOTIONAL = 9;
+    public static final int FEE = 10;
+    public static final int FIRST_SEQUENCE = 11;
+    public static final int LAST_SEQUENCE = 12;
+    public static final int TIME = 13;
 
     /**
      * The field that holds the id of the firm whose reserved share is charged for the record, or 0 if none is charged.
      */
-    static final int RESERVE_FIRM = 14;
+    public static final int RESERVE_FIRM = 14;
 
     private static final int RECORD_BITS = 4;
     private static final int RECORD_WORDS = 1 << RECORD_BITS;
@@ -41,7 +41,7 @@ final class RequestTable {
     private int freePages = NONE;
     private int pages;
 
-    long get(final int record, final int field) {
+    public long get(final int record, final int field) {
         return chunks[record >>> CHUNK_BITS][((record & CHUNK_RECORDS - 1) << RECORD_BITS) + field];
     }
 
@@ -86,7 +86,7 @@ final class RequestTable {
     }
 
     /** Returns the page to which this one was linked when it was allocated. */
-    int nextPage(final int page) {
+    public int nextPage(final int page) {
         return nextPages[page];
     }
 

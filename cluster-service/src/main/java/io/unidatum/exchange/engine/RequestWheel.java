@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
  * A timing wheel with one list of records per expiry tick. A tick is 2<sup>20</sup> ns, just over a millisecond. A full
  * turn takes 34 s, which exceeds the maximum validity of a request.
  */
-final class RequestWheel {
+public final class RequestWheel {
     static final int TICK_SHIFT = 20;
     static final int TICKS = 1 << 15;
 
@@ -25,19 +25,19 @@ final class RequestWheel {
         this.table = table;
     }
 
-    static long tick(final long time) {
+    public static long tick(final long time) {
         return time >>> TICK_SHIFT;
     }
 
-    static int slot(final long tick) {
+    public static int slot(final long tick) {
         return (int) tick & TICKS - 1;
     }
 
-    int[] copyOfSizes() {
+    public int[] copyOfSizes() {
         return sizes.clone();
     }
 
-    int[] copyOfLastPages() {
+    public int[] copyOfLastPages() {
         return lastPages.clone();
     }
 

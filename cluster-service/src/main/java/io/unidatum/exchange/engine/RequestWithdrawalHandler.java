@@ -4,12 +4,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 
 /** Handles RequestWithdrawal, which holds the amount and the fee until EndWithdrawal completes or fails it. */
-final class RequestWithdrawalHandler implements CommandHandler {
+public final class RequestWithdrawalHandler implements CommandHandler {
     private final RequestWithdrawalDecoder decoder = new RequestWithdrawalDecoder();
     private final ExchangeState state;
     private final WithdrawalEvents events;
 
-    RequestWithdrawalHandler(final ExchangeState state, final WithdrawalEvents events) {
+    public RequestWithdrawalHandler(final ExchangeState state, final WithdrawalEvents events) {
         this.state = state;
         this.events = events;
     }

@@ -14,7 +14,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes the responses to commands outside groups. The outcomes of a batch are concatenated. */
-final class ResponseWriter {
+public final class ResponseWriter {
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
     private static final int CAPACITY = Math.max(GroupResponse.MAX_LENGTH, BalancesPage.MAX_LENGTH);
     private static final long OUTCOME_HEADER = LittleEndian.header(
@@ -33,17 +33,17 @@ final class ResponseWriter {
 
     private int length;
 
-    MutableDirectBuffer buffer() {
+    public MutableDirectBuffer buffer() {
         return buffer;
     }
 
     /** Discards the response to the previous command. */
-    void clear() {
+    public void clear() {
         length = 0;
     }
 
     /** Appends an outcome and returns the total length of the response so far. */
-    int writeOutcome(final Command command, final Outcome outcome) {
+    public int writeOutcome(final Command command, final Outcome outcome) {
         if (length > CAPACITY - OUTCOME_LENGTH) {
             throw new IllegalStateException("no room for another response");
         }
@@ -52,7 +52,7 @@ final class ResponseWriter {
         return length;
     }
 
-    int writeTime(final Command command, final long lastSequence) {
+    public int writeTime(final Command command, final long lastSequence) {
         timeEncoder
                 .wrapAndApplyHeader(buffer, 0, header)
                 .requestIdHigh(command.requestIdHigh())
@@ -62,7 +62,7 @@ final class ResponseWriter {
         return MessageHeaderEncoder.ENCODED_LENGTH + ClusterTimeEncoder.BLOCK_LENGTH;
     }
 
-    int writeTested(final Command command, final TestedTerms terms, final long lastSequence) {
+    public int writeTested(final Command command, final TestedTerms terms, final long lastSequence) {
         testedEncoder
                 .wrapAndApplyHeader(buffer, 0, header)
                 .requestIdHigh(command.requestIdHigh())

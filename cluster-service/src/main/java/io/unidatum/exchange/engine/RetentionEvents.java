@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.event.JournalSpaceChangedEncoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedEncoder;
 
 /** Writes events for journal consumers, retention settings and the nodes' disk space. */
-final class RetentionEvents {
+public final class RetentionEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -18,12 +18,12 @@ final class RetentionEvents {
     private final JournalSpaceChangedEncoder spaceChanged = new JournalSpaceChangedEncoder();
     private final RetentionChangedEncoder retentionChanged = new RetentionChangedEncoder();
 
-    RetentionEvents(final JournalFramer framer, final OriginWriter origin) {
+    public RetentionEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void consumerChanged(final JournalConsumer consumer, final boolean enabled, final FixedText reason) {
+    public void consumerChanged(final JournalConsumer consumer, final boolean enabled, final FixedText reason) {
         consumerChanged
                 .wrapAndApplyHeader(framer.buffer(), next(ConsumerChangedEncoder.BLOCK_LENGTH), header)
                 .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
@@ -36,7 +36,7 @@ final class RetentionEvents {
                 consumerChanged.buffer(), consumerChanged.offset() + ConsumerChangedEncoder.reasonEncodingOffset());
     }
 
-    void acknowledged(final JournalConsumer consumer, final JournalRetention retention) {
+    public void acknowledged(final JournalConsumer consumer, final JournalRetention retention) {
         acknowledged
                 .wrapAndApplyHeader(framer.buffer(), next(JournalAcknowledgedEncoder.BLOCK_LENGTH), header)
                 .sequence(consumer.sequence)
@@ -48,7 +48,7 @@ final class RetentionEvents {
                 acknowledged.buffer(), acknowledged.offset() + JournalAcknowledgedEncoder.consumerEncodingOffset());
     }
 
-    void spaceChanged(
+    public void spaceChanged(
             final int memberId, final SpaceState state, final long freeBytes, final JournalRetention retention) {
         spaceChanged
                 .wrapAndApplyHeader(framer.buffer(), next(JournalSpaceChangedEncoder.BLOCK_LENGTH), header)
@@ -59,7 +59,7 @@ final class RetentionEvents {
         origin.write(spaceChanged.origin());
     }
 
-    void retentionChanged(final JournalRetention retention, final FixedText reason) {
+    public void retentionChanged(final JournalRetention retention, final FixedText reason) {
         retentionChanged
                 .wrapAndApplyHeader(framer.buffer(), next(RetentionChangedEncoder.BLOCK_LENGTH), header)
                 .marginNs(retention.marginNs())

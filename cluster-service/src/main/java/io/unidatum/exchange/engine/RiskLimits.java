@@ -7,9 +7,9 @@ package io.unidatum.exchange.engine;
  * @param maxOrderNotional the maximum notional of one order at its price, in quote units.
  * @param maxPosition the maximum long or short position, in base units.
  */
-record RiskLimits(long maxOrderQuantity, long maxOrderNotional, long maxPosition) {
+public record RiskLimits(long maxOrderQuantity, long maxOrderNotional, long maxPosition) {
     /** Creates the limits, or returns null if all are 0 (unlimited). */
-    static RiskLimits of(final long maxOrderQuantity, final long maxOrderNotional, final long maxPosition) {
+    public static RiskLimits of(final long maxOrderQuantity, final long maxOrderNotional, final long maxPosition) {
         return (maxOrderQuantity | maxOrderNotional | maxPosition) == 0
                 ? null
                 : new RiskLimits(maxOrderQuantity, maxOrderNotional, maxPosition);

@@ -7,15 +7,15 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Enforces account limits on order quantity, order notional and the position that open orders could produce. A master's
  * limits apply to its whole firm, so that a sub-account cannot be used to bypass them.
  */
-final class RiskRules {
+public final class RiskRules {
     private final ExchangeState state;
 
-    RiskRules(final ExchangeState state) {
+    public RiskRules(final ExchangeState state) {
         this.state = state;
     }
 
     /** Checks a new order, net of the open lots that it replaces. Returns the reject reason, or NONE. */
-    RejectReason check(final EngineOrder order, final long replacedLots) {
+    public RejectReason check(final EngineOrder order, final long replacedLots) {
         if (!order.account.limited) {
             return RejectReason.NONE;
         }
@@ -26,7 +26,7 @@ final class RiskRules {
     }
 
     /** Checks an open order as it would be after an amendment. Returns the reject reason, or NONE. */
-    RejectReason checkAmended(
+    public RejectReason checkAmended(
             final EngineOrder order, final long newTicks, final long newTotalLots, final long newOpenLots) {
         return order.account.limited
                 ? check(order, newTotalLots, newOpenLots, order.instrument.notional(newTicks, newTotalLots))
@@ -34,7 +34,7 @@ final class RiskRules {
     }
 
     /** Replaces an account's limits in an instrument, or its default limits if the instrument is null. */
-    void set(final Account account, final Instrument instrument, final RiskLimits limits) {
+    public void set(final Account account, final Instrument instrument, final RiskLimits limits) {
         if (instrument == null) {
             account.limits = limits;
         } else {
@@ -50,11 +50,11 @@ final class RiskRules {
     }
 
     /** Enables tracking of an account's open quantities if any limits apply to it, and disables it otherwise. */
-    void refresh(final Account account) {
+    public void refresh(final Account account) {
         state.openQuantities.keep(account, hasLimits(account) || hasLimits(account.master));
     }
 
-    RejectReason checkOrder(final Account account, final Instrument instrument, final long lots, final long notional) {
+    public RejectReason checkOrder(final Account account, final Instrument instrument, final long lots, final long notional) {
         final long quantity = instrument.quantity(lots);
         final RejectReason reason = checkOrder(limits(account, instrument), quantity, notional);
         return reason == RejectReason.NONE && account.isSubAccount()
@@ -63,7 +63,7 @@ final class RiskRules {
     }
 
     /** Checks the position limits, assuming that all open orders on a side and the additional lots are filled. */
-    RejectReason checkPosition(
+    public RejectReason checkPosition(
             final Account account, final Instrument instrument, final boolean buy, final long moreLots) {
         return hasRoom(account, instrument, buy, moreLots)
                         && (!account.isSubAccount() || hasRoom(account.master, instrument, buy, moreLots))

@@ -4,10 +4,10 @@ import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 
 /** Converts self-trade prevention modes between the order book's enum and the protocol's. */
-final class SelfTrades {
+public final class SelfTrades {
     private SelfTrades() {}
 
-    static SelfTradePrevention protocol(final Prevention prevention) {
+    public static SelfTradePrevention protocol(final Prevention prevention) {
         return switch (prevention) {
             case CANCEL_NEWEST -> SelfTradePrevention.CANCEL_NEWEST;
             case CANCEL_OLDEST -> SelfTradePrevention.CANCEL_OLDEST;
@@ -20,12 +20,12 @@ final class SelfTrades {
      * Whether a command may have this code. From encoding version 11 on it may be 0, which is what most codecs leave in
      * a field that was not set.
      */
-    static boolean isKnown(final short code, final ExchangeState state) {
+    public static boolean isKnown(final short code, final ExchangeState state) {
         return code == 0 ? state.hasGroups() : SelfTradePrevention.get(code) != SelfTradePrevention.SBE_UNKNOWN;
     }
 
     /** Decodes a command's {@linkplain #isKnown known} code. Returns NULL_VAL if the sender chose no mode. */
-    static SelfTradePrevention chosen(final short code) {
+    public static SelfTradePrevention chosen(final short code) {
         return code == 0 ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get(code);
     }
 
@@ -33,7 +33,7 @@ final class SelfTrades {
      * Converts the protocol's value to the order book's mode. An absent value means cancel-newest. Returns null for an
      * unknown value.
      */
-    static Prevention prevention(final SelfTradePrevention value) {
+    public static Prevention prevention(final SelfTradePrevention value) {
         return switch (value) {
             case CANCEL_NEWEST, NULL_VAL -> Prevention.CANCEL_NEWEST;
             case CANCEL_OLDEST -> Prevention.CANCEL_OLDEST;
@@ -46,7 +46,7 @@ final class SelfTrades {
     /**
      * Returns the prevention mode of a stop-loss, which by default cancels its firm's resting order instead of itself.
      */
-    static Prevention ofStopLoss(final SelfTradePrevention value) {
+    public static Prevention ofStopLoss(final SelfTradePrevention value) {
         return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
     }
 }

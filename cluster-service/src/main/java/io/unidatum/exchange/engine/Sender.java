@@ -7,8 +7,8 @@ import org.agrona.BitUtil;
  * One epoch of a gateway or an account that numbers its commands. It has a high-water mark, and a ring with the
  * outcomes of the most recent numbers. The ring grows only as far as the sender leaves outcomes unacknowledged.
  */
-final class Sender {
-    static final int MIN_WINDOW = 64;
+public final class Sender {
+    public static final int MIN_WINDOW = 64;
 
     private static final int NUMBER = 0;
     private static final int CODES = 1;
@@ -30,30 +30,30 @@ final class Sender {
      * @param account 0 for a gateway.
      * @param firm the account's master; 0 for a gateway.
      */
-    record Identity(PrincipalKey key, long account, long actor, long firm) {
-        boolean isGateway() {
+    public record Identity(PrincipalKey key, long account, long actor, long firm) {
+        public boolean isGateway() {
             return account == 0;
         }
     }
 
-    final long epoch;
-    final Identity identity;
+    public final long epoch;
+    public final Identity identity;
 
     /** The maximum number of outcomes to keep; a power of two. */
-    final int window;
+    public final int window;
 
     /** The cluster time of the last command, in ns. */
-    long lastUsed;
+    public long lastUsed;
 
     /** The last snapshot that has copied this sender; see {@link SnapshotBarrier}. */
-    int snapshotNumber;
+    public int snapshotNumber;
 
     private long oldestNumber = 1;
     private long highestNumber;
     private long[] ring = new long[MIN_WINDOW * RECORD_WORDS];
     private int mask = MIN_WINDOW - 1;
 
-    Sender(final long epoch, final Identity identity, final int window, final long now) {
+    public Sender(final long epoch, final Identity identity, final int window, final long now) {
         this.epoch = epoch;
         this.identity = identity;
         this.window = window;
@@ -61,7 +61,7 @@ final class Sender {
     }
 
     /** The lowest number whose fate is still known. */
-    long oldestNumber() {
+    public long oldestNumber() {
         return oldestNumber;
     }
 
@@ -70,22 +70,22 @@ final class Sender {
     }
 
     /** The count of numbers whose fate is known. */
-    int span() {
+    public int span() {
         return (int) Math.max(0, highestNumber - oldestNumber + 1);
     }
 
     /** Whether a command with this number is to be executed. */
-    boolean isNew(final long number) {
+    public boolean isNew(final long number) {
         return number > highestNumber && number >= oldestNumber;
     }
 
     /** Discards the outcomes below a number, which the sender will not ask for again. */
-    void discardBelow(final long number) {
+    public void discardBelow(final long number) {
         oldestNumber = Math.max(oldestNumber, number);
     }
 
     /** Stores the outcome of a {@link #isNew new} number, and passes over any lower numbers that have none. */
-    void remember(final long number, final Outcome outcome) {
+    public void remember(final long number, final Outcome outcome) {
         highestNumber = number;
         discardBelow(number - window + 1);
         if (number - oldestNumber > mask) {
@@ -110,7 +110,7 @@ final class Sender {
      *
      * @return false if there is none. The outcome then only gets the reject reason IN_DOUBT or PASSED_OVER.
      */
-    boolean recall(final long number, final Outcome outcome) {
+    public boolean recall(final long number, final Outcome outcome) {
         final int at = ((int) number & mask) * RECORD_WORDS;
         if (number < oldestNumber || ring[at + NUMBER] != number) {
             outcome.reject(number < oldestNumber ? RejectReason.IN_DOUBT : RejectReason.PASSED_OVER);
@@ -132,7 +132,7 @@ final class Sender {
     }
 
     /** Prefetches the records of consecutive numbers, up to the end of the ring; see {@link Lookahead}. */
-    long touch(final long firstNumber, final int count) {
+    public long touch(final long firstNumber, final int count) {
         final long[] words = ring;
         final int start = ((int) firstNumber & mask) * RECORD_WORDS;
         final int end = Math.min(words.length, start + count * RECORD_WORDS);

@@ -12,7 +12,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * all accounts and for each firm, so accounts cannot displace a gateway. A new sender evicts only senders that have
  * been idle for longer than a command can be valid.
  */
-final class Senders {
+public final class Senders {
     private static final Comparator<Sender> BY_EPOCH = Comparator.comparingLong(sender -> sender.epoch);
     private static final Comparator<Sender> LEAST_RECENTLY_USED =
             Comparator.<Sender>comparingLong(sender -> sender.lastUsed).thenComparing(BY_EPOCH);
@@ -25,7 +25,7 @@ final class Senders {
     }
 
     /** Returns the sender with an epoch; null if the epoch never existed, was evicted or precedes a restore. */
-    Sender get(final long epoch) {
+    public Sender get(final long epoch) {
         return barrier.preserve(byEpoch.get(epoch));
     }
 
@@ -34,7 +34,7 @@ final class Senders {
      *
      * @return null, having changed nothing, if there is no room.
      */
-    Sender open(final Sender.Identity identity, final int window, final long now) {
+    public Sender open(final Sender.Identity identity, final int window, final long now) {
         final List<Sender> kept = sorted();
         final long epoch = kept.isEmpty() ? now : Math.max(now, kept.get(kept.size() - 1).epoch + 1);
         kept.sort(LEAST_RECENTLY_USED);
@@ -52,21 +52,21 @@ final class Senders {
         return sender;
     }
 
-    void add(final Sender sender) {
+    public void add(final Sender sender) {
         byEpoch.put(sender.epoch, sender);
     }
 
     /** Ends an epoch. A snapshot in progress still has the sender, because it holds its own list. */
-    void remove(final Sender sender) {
+    public void remove(final Sender sender) {
         byEpoch.remove(sender.epoch);
     }
 
-    void clear() {
+    public void clear() {
         byEpoch.clear();
     }
 
     /** Returns a new list of all senders, by ascending epoch. */
-    List<Sender> sorted() {
+    public List<Sender> sorted() {
         final List<Sender> sorted = new ArrayList<>(byEpoch.size());
         byEpoch.values().forEach(sorted::add);
         sorted.sort(BY_EPOCH);
@@ -74,7 +74,7 @@ final class Senders {
     }
 
     /** An upper bound on the number of messages that the senders take in a snapshot. */
-    long itemCount() {
+    public long itemCount() {
         return sorted().stream().mapToLong(sender -> 1 + sender.span()).sum();
     }
 

@@ -5,13 +5,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 
 /** Handles SetAccount, which sets an account's status, fee tier and order limits together. */
-final class SetAccountHandler implements CommandHandler {
+public final class SetAccountHandler implements CommandHandler {
     private final SetAccountDecoder decoder = new SetAccountDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final AccountEvents events;
 
-    SetAccountHandler(final ExchangeState state, final AccountEvents events) {
+    public SetAccountHandler(final ExchangeState state, final AccountEvents events) {
         this.state = state;
         this.events = events;
     }

@@ -5,14 +5,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 
 /** Handles SetAccountLimits, which sets an account's default or per-instrument risk limits. */
-final class SetAccountLimitsHandler implements CommandHandler {
+public final class SetAccountLimitsHandler implements CommandHandler {
     private final SetAccountLimitsDecoder decoder = new SetAccountLimitsDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final RiskRules rules;
     private final ProtectionEvents events;
 
-    SetAccountLimitsHandler(final ExchangeState state, final ProtectionEvents events) {
+    public SetAccountLimitsHandler(final ExchangeState state, final ProtectionEvents events) {
         this.state = state;
         this.rules = new RiskRules(state);
         this.events = events;

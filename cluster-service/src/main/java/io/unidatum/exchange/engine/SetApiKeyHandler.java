@@ -6,13 +6,14 @@ import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
 
-final class SetApiKeyHandler implements CommandHandler {
+/** Handles SetApiKey, which creates, changes or revokes an API key. */
+public final class SetApiKeyHandler implements CommandHandler {
     private final SetApiKeyDecoder decoder = new SetApiKeyDecoder();
     private final ExchangeState state;
     private final AccountEvents events;
     private final SetSpendingLimitHandler limits;
 
-    SetApiKeyHandler(final ExchangeState state, final AccountEvents events, final SetSpendingLimitHandler limits) {
+    public SetApiKeyHandler(final ExchangeState state, final AccountEvents events, final SetSpendingLimitHandler limits) {
         this.state = state;
         this.events = events;
         this.limits = limits;

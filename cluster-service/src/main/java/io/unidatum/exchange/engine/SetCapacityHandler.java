@@ -6,13 +6,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
 
 /** Handles SetCapacity. A limit may be set below the current usage, which then cannot grow. */
-final class SetCapacityHandler implements CommandHandler {
+public final class SetCapacityHandler implements CommandHandler {
     private final SetCapacityDecoder decoder = new SetCapacityDecoder();
     private final FixedText reasonText = new FixedText();
     private final CapacityRules capacity;
     private final AdminEvents events;
 
-    SetCapacityHandler(final ExchangeState state, final AdminEvents events) {
+    public SetCapacityHandler(final ExchangeState state, final AdminEvents events) {
         this.capacity = state.capacity;
         this.events = events;
     }

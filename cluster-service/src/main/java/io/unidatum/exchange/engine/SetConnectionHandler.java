@@ -7,12 +7,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 
 /** Handles SetConnection, which opens, resumes or closes a logical connection, or marks it as lost. */
-final class SetConnectionHandler implements CommandHandler {
+public final class SetConnectionHandler implements CommandHandler {
     private final SetConnectionDecoder decoder = new SetConnectionDecoder();
     private final ExchangeState state;
     private final ConnectionWatch watch;
 
-    SetConnectionHandler(final ExchangeState state, final ConnectionWatch watch) {
+    public SetConnectionHandler(final ExchangeState state, final ConnectionWatch watch) {
         this.state = state;
         this.watch = watch;
     }

@@ -5,14 +5,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
 
 /** Handles SetConsumer, which registers a journal consumer at the retention floor or removes it. */
-final class SetConsumerHandler implements CommandHandler {
+public final class SetConsumerHandler implements CommandHandler {
     private final SetConsumerDecoder decoder = new SetConsumerDecoder();
     private final JournalConsumer name = new JournalConsumer();
     private final FixedText reasonText = new FixedText();
     private final JournalRetention retention;
     private final RetentionEvents events;
 
-    SetConsumerHandler(final ExchangeState state, final RetentionEvents events) {
+    public SetConsumerHandler(final ExchangeState state, final RetentionEvents events) {
         this.retention = state.retention;
         this.events = events;
     }

@@ -6,13 +6,13 @@ import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 
 /** Handles SetDeadManTimer and SetFirmDeadManTimer, which have the same layout, and the expiry of their timers. */
-final class SetDeadManTimerHandler implements CommandHandler {
+public final class SetDeadManTimerHandler implements CommandHandler {
     private final SetDeadManTimerDecoder decoder = new SetDeadManTimerDecoder();
     private final ExchangeState state;
     private final ProtectionEvents events;
     private final MassCancellation cancellation;
 
-    SetDeadManTimerHandler(
+    public SetDeadManTimerHandler(
             final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
@@ -46,7 +46,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
     }
 
     /** Extends all timers by the time that the cluster had no leader. */
-    void prolong(final long gapNs) {
+    public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
             final Account account = state.barrier.preserve((Account) timed);
             final long deadline = Money.addSaturating(state.deadlines.deadManTimers.time(account), gapNs);
@@ -56,7 +56,7 @@ final class SetDeadManTimerHandler implements CommandHandler {
     }
 
     /** Disarms an expired timer and cancels the orders that it covers. */
-    void onDue(final Account account, final long now) {
+    public void onDue(final Account account, final long now) {
         final boolean coversFirm = account.deadManCoversFirm;
         account.deadManCoversFirm = false;
         account.deadManTimeoutNs = 0;

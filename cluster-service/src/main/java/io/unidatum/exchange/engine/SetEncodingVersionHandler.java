@@ -6,14 +6,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 
 /** Handles SetEncodingVersion, which takes effect from the next frame. The version can never be lowered. */
-final class SetEncodingVersionHandler implements CommandHandler {
+public final class SetEncodingVersionHandler implements CommandHandler {
     private final SetEncodingVersionDecoder decoder = new SetEncodingVersionDecoder();
     private final ExchangeState state;
     private final JournalFramer framer;
     private final AdminEvents events;
     private final MarketResumption resumption;
 
-    SetEncodingVersionHandler(
+    public SetEncodingVersionHandler(
             final ExchangeState state,
             final JournalFramer framer,
             final AdminEvents events,

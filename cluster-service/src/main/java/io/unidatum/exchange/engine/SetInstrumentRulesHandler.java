@@ -4,13 +4,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentRulesDecoder;
 
 /** Handles SetInstrumentRules, which changes an instrument's trading rules. Open orders are not affected. */
-final class SetInstrumentRulesHandler implements CommandHandler {
+public final class SetInstrumentRulesHandler implements CommandHandler {
     private final SetInstrumentRulesDecoder decoder = new SetInstrumentRulesDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final MarketEvents events;
 
-    SetInstrumentRulesHandler(final ExchangeState state, final MarketEvents events) {
+    public SetInstrumentRulesHandler(final ExchangeState state, final MarketEvents events) {
         this.state = state;
         this.events = events;
     }

@@ -5,13 +5,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 
 /** Handles SetInstrumentStatus for one instrument or for all of them. */
-final class SetInstrumentStatusHandler implements CommandHandler {
+public final class SetInstrumentStatusHandler implements CommandHandler {
     private final SetInstrumentStatusDecoder decoder = new SetInstrumentStatusDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final MarketStatus market;
 
-    SetInstrumentStatusHandler(final ExchangeState state, final MarketStatus market) {
+    public SetInstrumentStatusHandler(final ExchangeState state, final MarketStatus market) {
         this.state = state;
         this.market = market;
     }

@@ -6,12 +6,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
 
 /** Handles SetPrincipal, which grants or revokes the role of a public key. */
-final class SetPrincipalHandler implements CommandHandler {
+public final class SetPrincipalHandler implements CommandHandler {
     private final SetPrincipalDecoder decoder = new SetPrincipalDecoder();
     private final ExchangeState state;
     private final AdminEvents events;
 
-    SetPrincipalHandler(final ExchangeState state, final AdminEvents events) {
+    public SetPrincipalHandler(final ExchangeState state, final AdminEvents events) {
         this.state = state;
         this.events = events;
     }

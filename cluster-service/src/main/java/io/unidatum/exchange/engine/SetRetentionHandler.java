@@ -7,13 +7,13 @@ import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
  * Handles SetRetention, which sets the journal's minimum retention time and the number of nodes low on disk space at
  * which order entry is suspended.
  */
-final class SetRetentionHandler implements CommandHandler {
+public final class SetRetentionHandler implements CommandHandler {
     private final SetRetentionDecoder decoder = new SetRetentionDecoder();
     private final FixedText reasonText = new FixedText();
     private final JournalRetention retention;
     private final RetentionEvents events;
 
-    SetRetentionHandler(final ExchangeState state, final RetentionEvents events) {
+    public SetRetentionHandler(final ExchangeState state, final RetentionEvents events) {
         this.retention = state.retention;
         this.events = events;
     }

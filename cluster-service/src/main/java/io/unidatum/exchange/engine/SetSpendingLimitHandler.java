@@ -7,12 +7,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetSpendingLimitDecoder;
 
 /** Handles SetSpendingLimit, which sets an API key's limit in one asset or removes all of its limits. */
-final class SetSpendingLimitHandler implements CommandHandler {
+public final class SetSpendingLimitHandler implements CommandHandler {
     private final SetSpendingLimitDecoder decoder = new SetSpendingLimitDecoder();
     private final ExchangeState state;
     private final SpendingEvents events;
 
-    SetSpendingLimitHandler(final ExchangeState state, final SpendingEvents events) {
+    public SetSpendingLimitHandler(final ExchangeState state, final SpendingEvents events) {
         this.state = state;
         this.events = events;
     }

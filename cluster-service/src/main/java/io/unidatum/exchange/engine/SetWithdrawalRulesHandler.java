@@ -5,13 +5,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetWithdrawalRulesDecoder;
 
 /** Handles SetWithdrawalRules, which sets an asset's withdrawal fee and limits. Open withdrawals keep their fee. */
-final class SetWithdrawalRulesHandler implements CommandHandler {
+public final class SetWithdrawalRulesHandler implements CommandHandler {
     private final SetWithdrawalRulesDecoder decoder = new SetWithdrawalRulesDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final WithdrawalEvents events;
 
-    SetWithdrawalRulesHandler(final ExchangeState state, final WithdrawalEvents events) {
+    public SetWithdrawalRulesHandler(final ExchangeState state, final WithdrawalEvents events) {
         this.state = state;
         this.events = events;
     }

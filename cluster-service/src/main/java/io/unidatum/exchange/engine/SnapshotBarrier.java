@@ -6,15 +6,15 @@ package io.unidatum.exchange.engine;
  * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
  * costs only a null check.
  */
-final class SnapshotBarrier {
+public final class SnapshotBarrier {
     /** The snapshot in progress, or null. */
-    SnapshotCapture capture;
+    public SnapshotCapture capture;
 
     /** Counts the snapshots begun. Not part of the replicated state. */
-    int number;
+    public int number;
 
     /** Preserves an account, which may be null, and its master. Returns the account. */
-    Account preserve(final Account account) {
+    public Account preserve(final Account account) {
         if (capture != null && account != null) {
             capture.accounts.preserve(account);
         }
@@ -22,7 +22,7 @@ final class SnapshotBarrier {
     }
 
     /** Preserves an order, which may be null, its account and the orders tied to it. Returns the order. */
-    EngineOrder preserve(final EngineOrder order) {
+    public EngineOrder preserve(final EngineOrder order) {
         if (capture != null && order != null) {
             capture.orders.preserve(order);
         }
@@ -30,14 +30,14 @@ final class SnapshotBarrier {
     }
 
     /** Preserves a sender, which may be null. Returns the sender. */
-    Sender preserve(final Sender sender) {
+    public Sender preserve(final Sender sender) {
         if (capture != null && sender != null) {
             capture.preserve(sender);
         }
         return sender;
     }
 
-    void preserve(final Budget budget) {
+    public void preserve(final Budget budget) {
         if (capture != null) {
             capture.preserve(budget);
         }
@@ -47,7 +47,7 @@ final class SnapshotBarrier {
      * Preserves the owner of a deadline. Instruments need no barrier, because a snapshot begins by copying them. An
      * expired order is preserved when it is cancelled.
      */
-    void preserveTimed(final Timed item) {
+    public void preserveTimed(final Timed item) {
         if (item instanceof Account account) {
             preserve(account);
         } else if (item instanceof Connection connection) {

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
  * through the {@link SnapshotBarrier} just before it first changes. Once sorted, the messages are identical to those of
  * {@link SnapshotWriter}.
  */
-final class SnapshotCapture {
+public final class SnapshotCapture {
     /** A resumable pass over one kind of item. */
     @FunctionalInterface
-    interface Scan {
+    public interface Scan {
         /** Visits the next item, or returns false if there is none. */
         boolean step();
     }
@@ -38,7 +38,7 @@ final class SnapshotCapture {
     private final SenderSnapshot senders;
     private final long time;
 
-    SnapshotCapture(final ExchangeState state, final SnapshotWriter writer, final KeyedSnapshotSink sink) {
+    public SnapshotCapture(final ExchangeState state, final SnapshotWriter writer, final KeyedSnapshotSink sink) {
         this.state = state;
         time = state.time;
         output = new SnapshotOutput(keyed(sink), writer.version());
@@ -70,7 +70,7 @@ final class SnapshotCapture {
     }
 
     /** Scans until it has visited this many items or copied this many messages. Returns whether it is done. */
-    boolean advance(final int limit) {
+    public boolean advance(final int limit) {
         final long maxCount = output.count() + limit;
         for (int i = 0; i < limit && output.count() < maxCount && !scans.isEmpty(); i++) {
             if (!scans.element().step()) {
@@ -83,7 +83,7 @@ final class SnapshotCapture {
         return scans.isEmpty();
     }
 
-    void preserve(final Budget budget) {
+    public void preserve(final Budget budget) {
         if (budget.snapshotNumber != state.barrier.number) {
             budget.snapshotNumber = state.barrier.number;
             key.set(budget.apiKeyId, budget.asset.id);
@@ -91,7 +91,7 @@ final class SnapshotCapture {
         }
     }
 
-    void preserve(final Sender sender) {
+    public void preserve(final Sender sender) {
         if (sender.snapshotNumber != state.barrier.number) {
             sender.snapshotNumber = state.barrier.number;
             senders.copy(output, sender, key);

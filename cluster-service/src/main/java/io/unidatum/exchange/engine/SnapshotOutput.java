@@ -7,7 +7,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Counts and hashes the messages of one snapshot, and passes them to the sink. */
-final class SnapshotOutput {
+public final class SnapshotOutput {
     private static final int CAPACITY = 512;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CAPACITY]);
@@ -22,7 +22,7 @@ final class SnapshotOutput {
      *
      * @param version the snapshot version. Each is encoded exactly as in the build that introduced it.
      */
-    SnapshotOutput(final SnapshotSink sink, final int version) {
+    public SnapshotOutput(final SnapshotSink sink, final int version) {
         this.sink = sink;
         this.version = version;
     }
@@ -56,7 +56,7 @@ final class SnapshotOutput {
     }
 
     /** Emits SnapshotEnd. */
-    void end(final long messageCount, final long checksum) {
+    public void end(final long messageCount, final long checksum) {
         new SnapshotEndEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .messageCount(messageCount)
@@ -65,7 +65,7 @@ final class SnapshotOutput {
     }
 
     /** Hash of all messages so far. */
-    long hash() {
+    public long hash() {
         return hash;
     }
 

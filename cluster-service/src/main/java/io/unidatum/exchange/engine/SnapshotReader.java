@@ -24,7 +24,7 @@ import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
 import org.agrona.DirectBuffer;
 
 /** Restores a snapshot into a fresh state, message by message, and checks it: order, references, count and checksum. */
-final class SnapshotReader {
+public final class SnapshotReader {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotHeaderDecoder snapshotHeader = new SnapshotHeaderDecoder();
     private final DepositStateDecoder deposit = new DepositStateDecoder();
@@ -47,7 +47,7 @@ final class SnapshotReader {
     private long hash = ChainHash.INITIAL;
     private boolean complete;
 
-    SnapshotReader(final ExchangeState state, final JournalFramer framer, final TradeSettlement settlement) {
+    public SnapshotReader(final ExchangeState state, final JournalFramer framer, final TradeSettlement settlement) {
         this.state = state;
         this.framer = framer;
         registries = new RegistrySnapshotReader(state, settlement);
@@ -62,15 +62,15 @@ final class SnapshotReader {
         senders = new SenderSnapshot(state);
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return complete;
     }
 
-    boolean isStarted() {
+    public boolean isStarted() {
         return count != 0;
     }
 
-    void onMessage(final DirectBuffer buffer, final int offset, final int length) {
+    public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         check(length >= MessageHeaderDecoder.ENCODED_LENGTH, "a message is cut short");
         header.wrap(buffer, offset);
         final int templateId = header.templateId();

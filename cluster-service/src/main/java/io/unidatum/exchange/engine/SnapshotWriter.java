@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * Writes the whole state at once, in its canonical order. It defines the state hash, and the bytes that a
  * {@link SnapshotCapture} must reproduce. Allocates.
  */
-final class SnapshotWriter {
+public final class SnapshotWriter {
     static final int FIRST_VERSION = 1;
 
     /** The first snapshot version with API key expiry and network restrictions. */
@@ -29,23 +29,23 @@ final class SnapshotWriter {
     private final ExchangeState state;
     private final JournalFramer framer;
 
-    SnapshotWriter(final ExchangeState state, final JournalFramer framer) {
+    public SnapshotWriter(final ExchangeState state, final JournalFramer framer) {
         this.state = state;
         this.framer = framer;
     }
 
     /** Writes everything but SnapshotEnd and returns the state's hash. */
-    long write(final SnapshotSink sink) {
+    public long write(final SnapshotSink sink) {
         return writeState(sink).hash();
     }
 
-    void writeWithEnd(final SnapshotSink sink) {
+    public void writeWithEnd(final SnapshotSink sink) {
         final SnapshotOutput output = writeState(sink);
         output.end(output.count(), output.hash());
     }
 
     /** Writes the part of the state whose size does not depend on customer activity. */
-    void writeSummary(final SnapshotOutput output) {
+    public void writeSummary(final SnapshotOutput output) {
         writeRegistries(output);
         if (output.version() >= 3) {
             new WithdrawalSnapshotWriter(output).rulesAndCounter(state.withdrawals);
@@ -105,7 +105,7 @@ final class SnapshotWriter {
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
      * state hashes. Snapshot versions 1 to 9 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10 and 11 respectively.
      */
-    int version() {
+    public int version() {
         if (state.hasGroups()) {
             return WITH_SENDERS;
         }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.OrderTermsEncoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
 
 /** Writes the events of advanced orders, such as stops and icebergs. Each is written after the state change. */
-final class SpecialOrderEvents {
+public final class SpecialOrderEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -17,13 +17,13 @@ final class SpecialOrderEvents {
     private final OrderRefilledEncoder refilled = new OrderRefilledEncoder();
     private final OrderReducedEncoder reduced = new OrderReducedEncoder();
 
-    SpecialOrderEvents(final JournalFramer framer, final OriginWriter origin) {
+    public SpecialOrderEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes OrderTerms if the order has attributes that OrderAccepted does not carry. */
-    void terms(final EngineOrder order) {
+    public void terms(final EngineOrder order) {
         final long linkedOrderId = order.linked == null ? 0 : order.linked.id;
         if ((order.stopTicks | order.display() | order.expireTime | order.quoteAmount | linkedOrderId) == 0
                 && order.list == null) {
@@ -51,7 +51,7 @@ final class SpecialOrderEvents {
         }
     }
 
-    void triggered(final EngineOrder order) {
+    public void triggered(final EngineOrder order) {
         final Account account = order.account;
         final Asset asset = order.heldAsset();
         triggered
@@ -67,7 +67,7 @@ final class SpecialOrderEvents {
                 .side(order.protocolSide());
     }
 
-    void refilled(final EngineOrder order) {
+    public void refilled(final EngineOrder order) {
         refilled.wrapAndApplyHeader(framer.buffer(), next(OrderRefilledEncoder.BLOCK_LENGTH), header)
                 .orderId(order.id)
                 .instrumentSequence(order.instrument.nextSequence())
@@ -78,7 +78,7 @@ final class SpecialOrderEvents {
     }
 
     /** Writes the reduction of an order that stays open, after its hold has been updated. */
-    void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
+    public void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
         final Account account = order.account;
         final Instrument instrument = order.instrument;
         final Asset asset = order.heldAsset();

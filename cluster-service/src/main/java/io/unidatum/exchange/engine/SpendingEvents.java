@@ -6,20 +6,20 @@ import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedEncoder;
 
 /** Writes events for the spending limits of API keys. */
-final class SpendingEvents {
+public final class SpendingEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SpendingLimitChangedEncoder limitChanged = new SpendingLimitChangedEncoder();
     private final SpendingChangedEncoder changed = new SpendingChangedEncoder();
 
-    SpendingEvents(final JournalFramer framer, final OriginWriter origin) {
+    public SpendingEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes a key's new limit. A null budget means that all of its limits were removed. */
-    void limitChanged(final Account account, final long apiKeyId, final Budget budget) {
+    public void limitChanged(final Account account, final long apiKeyId, final Budget budget) {
         limitChanged
                 .wrapAndApplyHeader(framer.buffer(), next(SpendingLimitChangedEncoder.BLOCK_LENGTH), header)
                 .account(account.id)
@@ -31,7 +31,7 @@ final class SpendingEvents {
         origin.write(limitChanged.origin());
     }
 
-    void changed(final Budget budget) {
+    public void changed(final Budget budget) {
         changed.wrapAndApplyHeader(framer.buffer(), next(SpendingChangedEncoder.BLOCK_LENGTH), header)
                 .apiKeyId(budget.apiKeyId)
                 .amount(budget.amount)

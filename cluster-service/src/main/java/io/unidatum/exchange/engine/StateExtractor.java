@@ -18,7 +18,7 @@ import org.agrona.collections.LongHashSet;
  * Writes one page of the response to a {@link StateQuery}. It uses the messages of a snapshot, so clients decode it
  * with the code that loads one. It runs between commands on a single node, and so must not change the state.
  */
-final class StateExtractor {
+public final class StateExtractor {
     private final ExpandableArrayBuffer messages = new ExpandableArrayBuffer();
     private final List<StateExtract.Selected> selected = new ArrayList<>();
     private final LongHashSet described = new LongHashSet();
@@ -34,7 +34,7 @@ final class StateExtractor {
     private int length;
     private int orderCount;
 
-    StateExtractor(final ExchangeState state, final SnapshotWriter writer, final StateQuery query) {
+    public StateExtractor(final ExchangeState state, final SnapshotWriter writer, final StateQuery query) {
         this.state = state;
         this.writer = writer;
         this.query = query;
@@ -46,7 +46,7 @@ final class StateExtractor {
     }
 
     /** Writes the page. Call this once. */
-    StateExtract extract() {
+    public StateExtract extract() {
         writer.writeSummary(output);
         final Cursor next = writeAccounts();
         if (!withdrawing.isEmpty()) {

@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.common.ListType;
  * <p>A triggered stop-loss that cannot trade goes on standby instead of resting at its protection price. In the book
  * it would trade at that worst price, and would make the post-only quotes of a returning maker fail.
  */
-final class StopLosses {
+public final class StopLosses {
     private final ExchangeState state;
     private final OrderEvents events;
     private final Exits exits;
@@ -22,7 +22,7 @@ final class StopLosses {
         this.exits = exits;
     }
 
-    boolean isStopLoss(final EngineOrder order) {
+    public boolean isStopLoss(final EngineOrder order) {
         return order.has(OrderFlag.PERSISTENT)
                 || OrderTypes.stopsLoss(order.type()) && order.isExit() && state.knowsVersion9();
     }
@@ -36,7 +36,7 @@ final class StopLosses {
     }
 
     /** Whether a leg stays open when the other is cancelled for this reason. */
-    boolean outlivesCancel(final EngineOrder leg, final CancelReason reason) {
+    public boolean outlivesCancel(final EngineOrder leg, final CancelReason reason) {
         return switch (reason) {
             case OTO -> false;
             case USER, MASS_CANCEL, OPERATOR, KILL_SWITCH, DEAD_MAN -> leg.has(OrderFlag.PERSISTENT);

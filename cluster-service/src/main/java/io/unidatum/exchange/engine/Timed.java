@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
 /** An item that can be scheduled in one {@link DeadlineHeap} at a time. */
-interface Timed {
+public interface Timed {
     /** The index of an item that is not in a heap. */
     int NOT_TIMED = -1;
 

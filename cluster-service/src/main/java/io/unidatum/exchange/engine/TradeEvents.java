@@ -9,17 +9,17 @@ import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.TradeEncoder;
 
 /** Writes trades, after both sides have been settled, field by field into the frame: see {@link LittleEndian}. */
-final class TradeEvents {
+public final class TradeEvents {
     /** Length of the block in schema version 0. */
     private static final int TRADE_LENGTH_0 = TradeEncoder.kindEncodingOffset();
 
     private final JournalFramer framer;
 
-    TradeEvents(final JournalFramer framer) {
+    public TradeEvents(final JournalFramer framer) {
         this.framer = framer;
     }
 
-    void trade(
+    public void trade(
             final long tradeId,
             final EngineOrder maker,
             final EngineOrder taker,

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  * Settles each match: updates both sides' fees, balances, holds and positions, credits the fee account, writes the
  * Trade event and closes a filled maker. Also handles the book's refill, self-trade and reduce-only callbacks.
  */
-final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListener<EngineOrder> {
+public final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListener<EngineOrder> {
     private final ExchangeState state;
     private final TradeEvents events;
     private final SpecialOrderEvents specialEvents;
@@ -17,7 +17,7 @@ final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListen
     /** An OCO stop leg whose cancellation is deferred until the iceberg that its limit leg traded with has refilled. */
     private EngineOrder endingLeg;
 
-    TradeSettlement(
+    public TradeSettlement(
             final ExchangeState state,
             final TradeEvents events,
             final SpecialOrderEvents specialEvents,

@@ -7,38 +7,38 @@ import org.agrona.collections.MutableLong;
  * The fields of an {@link Account} that every order reads. A class of their own keeps them together in memory, directly
  * after those of the balances.
  */
-abstract class TradingAccount extends Balances {
-    final long id;
+public abstract class TradingAccount extends Balances {
+    public final long id;
     /** The master account of its firm; itself unless it is a sub-account. */
-    Account master;
+    public Account master;
 
-    long sequence;
-    boolean blocked;
-    int feeTier;
+    public long sequence;
+    public boolean blocked;
+    public int feeTier;
     /** The fee tier earned by the firm's volume. Set only on master accounts. */
-    int earnedTier = FeeSchedule.NONE;
+    public int earnedTier = FeeSchedule.NONE;
     /** The maximum number of open orders; 0 means the exchange's default. */
-    int maxOpenOrders;
+    public int maxOpenOrders;
     /** The order rate limit; 0 means no limit. */
-    int maxOrdersPerSecond;
+    public int maxOrdersPerSecond;
 
-    long rateWindowStart;
-    int rateWindowCount;
-    int openOrders;
+    public long rateWindowStart;
+    public int rateWindowCount;
+    public int openOrders;
     /** The number of open orders of the whole firm. Maintained only on master accounts. */
     int firmOrders;
     /** The number of spending limits of all of this account's API keys. */
-    int spendingLimitCount;
+    public int spendingLimitCount;
     /** The numbers of its first and last open order; see {@link AccountOrders}. */
     int firstOrder = AccountOrders.END;
 
-    int lastOrder = AccountOrders.END;
+    public int lastOrder = AccountOrders.END;
     /** The most recently used position, or null. Cached because most accounts trade few instruments. */
     AccountPosition recentPosition;
     /** Whether this account or its master has any risk limits, so that open quantities must be tracked. */
-    boolean limited;
+    public boolean limited;
     /** The head of the list of logical connections; see {@link Connections}. */
-    Connection firstConnection;
+    public Connection firstConnection;
 
     TradingAccount(final long id, final MutableLong exchangeBalanceCount) {
         super(exchangeBalanceCount);
@@ -46,7 +46,7 @@ abstract class TradingAccount extends Balances {
     }
 
     /** Prefetches these fields; see {@link Lookahead}. */
-    final long touch() {
+    public final long touch() {
         return balanceCount() + openOrders + (firstConnection == null ? 1 : 0);
     }
 }

@@ -6,12 +6,12 @@ import java.util.Arrays;
  * The trailing stops of one instrument and side. Their triggers follow favourable moves of the last price. Each order
  * is also in a {@link TriggerHeap}. Their number is limited, because a new peak price updates all of them.
  */
-final class TrailingStops {
+public final class TrailingStops {
     /** The maximum number of trailing stops in one instrument, across both sides. */
-    static final int MAX_PER_INSTRUMENT = 4096;
+    public static final int MAX_PER_INSTRUMENT = 4096;
 
     /** The maximum per firm in one instrument, so that no firm can exhaust the shared capacity. */
-    static final int MAX_PER_ACCOUNT = 64;
+    public static final int MAX_PER_ACCOUNT = 64;
 
     private static final int INITIAL_CAPACITY = 16;
 
@@ -92,7 +92,7 @@ final class TrailingStops {
      * @return the trigger in ticks; below 1 if a sell's is not positive; {@link Money#OVERFLOW} if a buy's exceeds 63
      *     bits.
      */
-    static long trigger(final EngineOrder order, final long peakTicks) {
+    public static long trigger(final EngineOrder order, final long peakTicks) {
         final long tick = order.instrument.tickSize;
         final long peak = peakTicks * tick;
         final long distance = order.trailingRate == 0 ? order.trailingOffset : Money.share(peak, order.trailingRate);

@@ -18,7 +18,7 @@ import org.agrona.collections.LongArrayList;
  * <p>Rising orders (buy stops and sell take-profits) trigger when the last price is at or above their trigger. Falling
  * orders (sell stops and buy take-profits) trigger when it is at or below.
  */
-final class TriggerBook {
+public final class TriggerBook {
     private final TriggerHeap rising = new TriggerHeap(true);
     private final TriggerHeap falling = new TriggerHeap(false);
     private final TrailingStops trailingSells = new TrailingStops(true, falling);
@@ -39,34 +39,34 @@ final class TriggerBook {
     }
 
     /** Whether a last price, in ticks, triggers an order. */
-    static boolean isReached(final EngineOrder order, final long ticks) {
+    public static boolean isReached(final EngineOrder order, final long ticks) {
         return isRising(order) ? order.stopTicks <= ticks : order.stopTicks >= ticks;
     }
 
-    boolean isWaiting() {
+    public boolean isWaiting() {
         return rising.size() + falling.size() != 0;
     }
 
-    boolean hasElected() {
+    public boolean hasElected() {
         return firstElected != null;
     }
 
-    boolean hasStandby() {
+    public boolean hasStandby() {
         return standbyCount != 0;
     }
 
     /** Whether the queue begins with an order that the price collar has stopped. */
-    boolean isInterrupted() {
+    public boolean isInterrupted() {
         return firstElected != null && firstElected.has(OrderFlag.INTERRUPTED);
     }
 
-    boolean mayTrailAnother(final Account account) {
+    public boolean mayTrailAnother(final Account account) {
         return trailingSells.size() + trailingBuys.size() < TrailingStops.MAX_PER_INSTRUMENT
                 && trailingSells.countOf(account) + trailingBuys.countOf(account) < TrailingStops.MAX_PER_ACCOUNT;
     }
 
     /** Prefetches the fields that every order of the instrument reads; see {@link Lookahead}. */
-    long touch() {
+    public long touch() {
         return buyLotsToRest;
     }
 
@@ -76,7 +76,7 @@ final class TriggerBook {
     }
 
     /** Adds an order that waits for its trigger. */
-    void add(final EngineOrder order) {
+    public void add(final EngineOrder order) {
         order.waitingPlace = OrderPlace.WAITING;
         heap(order).add(order);
         if (order.type() == OrderType.TRAILING_STOP) {
@@ -86,13 +86,13 @@ final class TriggerBook {
     }
 
     /** Adds an exit that waits for its entry. It is only counted, not stored in a heap or queue. */
-    void addPending(final EngineOrder order) {
+    public void addPending(final EngineOrder order) {
         order.waitingPlace = OrderPlace.PENDING;
         count(order, order.leaves());
     }
 
     /** Lets a triggered stop-loss wait for liquidity. */
-    void addStandby(final EngineOrder order) {
+    public void addStandby(final EngineOrder order) {
         order.waitingPlace = OrderPlace.STANDBY;
         standbyHeap(order).add(order);
         standbyCount++;
@@ -100,7 +100,7 @@ final class TriggerBook {
     }
 
     /** Puts an order back at the head of the queue after the price collar has stopped it. */
-    void addInterrupted(final EngineOrder order) {
+    public void addInterrupted(final EngineOrder order) {
         order.flags |= OrderFlag.INTERRUPTED;
         order.waitingPlace = OrderPlace.TRIGGERED;
         order.priority = firstElected == null ? 0 : firstElected.priority - 1;
@@ -115,13 +115,13 @@ final class TriggerBook {
     }
 
     /** Changes an order's open quantity in place. */
-    void resize(final EngineOrder order, final long lots) {
+    public void resize(final EngineOrder order, final long lots) {
         count(order, lots - order.leaves());
         order.reopen(order.price(), lots);
     }
 
     /** Removes a waiting, pending, elected or standby order. */
-    void remove(final EngineOrder order) {
+    public void remove(final EngineOrder order) {
         if (order.waitingPlace == OrderPlace.WAITING) {
             stopWaiting(order);
         } else if (order.waitingPlace == OrderPlace.TRIGGERED) {
@@ -135,13 +135,13 @@ final class TriggerBook {
     }
 
     /** Moves a waiting order to the end of the execution queue. */
-    void elect(final EngineOrder order) {
+    public void elect(final EngineOrder order) {
         stopWaiting(order);
         enqueue(order);
     }
 
     /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
-    void elect(final long lowest, final long highest, final SnapshotBarrier barrier) {
+    public void elect(final long lowest, final long highest, final SnapshotBarrier barrier) {
         EngineOrder order = rising.take(highest);
         while (order != null) {
             barrier.preserve(order);
@@ -174,18 +174,18 @@ final class TriggerBook {
     }
 
     /** Queues an order that was not waiting in a heap: a restored order, or an exit without a trigger. */
-    void addElected(final EngineOrder order) {
+    public void addElected(final EngineOrder order) {
         enqueue(order);
         count(order, order.leaves());
     }
 
     /** Returns the head of the queue, or null if it is empty. */
-    EngineOrder firstElected() {
+    public EngineOrder firstElected() {
         return firstElected;
     }
 
     /** Returns the next order to execute: a standby order that can now trade, else the head of the queue, or null. */
-    EngineOrder next(final MatchingBook<EngineOrder> book) {
+    public EngineOrder next(final MatchingBook<EngineOrder> book) {
         EngineOrder order = served(standbySells, book.best(BookSide.BUY));
         if (order == null) {
             order = served(standbyBuys, book.best(BookSide.SELL));
@@ -194,7 +194,7 @@ final class TriggerBook {
     }
 
     /** Appends the ids of the standby orders in priority order, followed by the ids of the queued orders. */
-    void collectTriggered(final LongArrayList ids) {
+    public void collectTriggered(final LongArrayList ids) {
         collect(standbySells, ids);
         collect(standbyBuys, ids);
         for (EngineOrder order = firstElected; order != null; order = order.nextTriggered) {
@@ -203,17 +203,17 @@ final class TriggerBook {
     }
 
     /** Returns the next order in the queue, or null after the last. */
-    static EngineOrder behind(final EngineOrder order) {
+    public static EngineOrder behind(final EngineOrder order) {
         return order.nextTriggered;
     }
 
     /** Returns a new list of the waiting orders, sorted by id. */
-    List<EngineOrder> waiting() {
+    public List<EngineOrder> waiting() {
         return byId(rising, falling);
     }
 
     /** Returns a new list of the standby orders, sorted by id. */
-    List<EngineOrder> standby() {
+    public List<EngineOrder> standby() {
         return byId(standbySells, standbyBuys);
     }
 

@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
  * end of each command. Each is executed like a new order and may elect others. The loop is iterative, so a cascade of
  * any length uses constant stack space.
  */
-final class TriggerCascade {
+public final class TriggerCascade {
     private final ExchangeState state;
     private final OrderEvents orderEvents;
     private final SpecialOrderEvents events;
@@ -37,7 +37,7 @@ final class TriggerCascade {
     }
 
     /** Elects a waiting order if the last price has already reached its trigger. */
-    void electIfReached(final EngineOrder order) {
+    public void electIfReached(final EngineOrder order) {
         final Instrument instrument = order.instrument;
         final long lastTicks = instrument.ticks(instrument.lastPrice);
         if (lastTicks != 0 && TriggerBook.isReached(order, lastTicks)) {
@@ -57,7 +57,7 @@ final class TriggerCascade {
     }
 
     /** Queues an instrument for processing if it has elected or standby orders. */
-    void resume(final Instrument instrument) {
+    public void resume(final Instrument instrument) {
         if (instrument.inCascade || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
             return;
         }
@@ -71,12 +71,12 @@ final class TriggerCascade {
     }
 
     /** Drains the queues of all instruments whose status allows triggered orders to execute. */
-    void run() {
+    public void run() {
         run(ignoredOutcome);
     }
 
     /** Runs the cascade, and updates the outcome if the cascade affects the command's own order. */
-    void run(final Outcome outcome) {
+    public void run(final Outcome outcome) {
         exits.catchUp(outcome);
         if (first != null) {
             drain(outcome);

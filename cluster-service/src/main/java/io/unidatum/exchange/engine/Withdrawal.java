@@ -5,9 +5,9 @@ package io.unidatum.exchange.engine;
  *
  * @param time the cluster time of the request, in ns.
  */
-record Withdrawal(long id, Account account, Asset asset, long amount, long fee, long time, FixedText address) {
+public record Withdrawal(long id, Account account, Asset asset, long amount, long fee, long time, FixedText address) {
     /** Returns the amount plus the fee. The sum cannot overflow, because the account's balance covered it. */
-    long hold() {
+    public long hold() {
         return amount + fee;
     }
 }

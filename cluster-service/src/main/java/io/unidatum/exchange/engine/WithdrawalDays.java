@@ -8,8 +8,9 @@ import java.util.TreeMap;
  * The withdrawal totals of the current UTC day in cluster time, by account and asset. Fees and failed withdrawals are
  * excluded. The totals are reset lazily, on first use in a new day.
  */
-final class WithdrawalDays {
-    record Key(long account, int assetId) implements Comparable<Key> {
+public final class WithdrawalDays {
+    /** The account and asset that a daily total belongs to. */
+    public record Key(long account, int assetId) implements Comparable<Key> {
         @Override
         public int compareTo(final Key other) {
             return account != other.account
@@ -29,18 +30,18 @@ final class WithdrawalDays {
     }
 
     /** Converts a cluster time in nanoseconds to the number of days since 1970-01-01. */
-    static long dayOf(final long time) {
+    public static long dayOf(final long time) {
         return time / DAY_NS;
     }
 
     /** Returns the amount that an account has requested so far in the current day. */
-    long amount(final Account account, final Asset asset, final long now) {
+    public long amount(final Account account, final Asset asset, final long now) {
         goTo(now);
         return amounts.getOrDefault(new Key(account.id, asset.id), 0L);
     }
 
     /** Sets an account's total for the current day. */
-    void set(final long account, final int assetId, final long amount, final long now) {
+    public void set(final long account, final int assetId, final long amount, final long now) {
         goTo(now);
         barrier.preserveDay(new Key(account, assetId));
         if (amount == 0) {
@@ -51,7 +52,7 @@ final class WithdrawalDays {
     }
 
     /** Returns the non-zero totals of the current day, sorted by account and asset. */
-    NavigableMap<Key, Long> amounts(final long now) {
+    public NavigableMap<Key, Long> amounts(final long now) {
         return dayOf(now) == day ? amounts : Collections.emptyNavigableMap();
     }
 

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 
 /** Writes events for withdrawals and withdrawal rules. */
-final class WithdrawalEvents {
+public final class WithdrawalEvents {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -16,12 +16,12 @@ final class WithdrawalEvents {
     private final WithdrawalRequestedEncoder requested = new WithdrawalRequestedEncoder();
     private final WithdrawalEndedEncoder ended = new WithdrawalEndedEncoder();
 
-    WithdrawalEvents(final JournalFramer framer, final OriginWriter origin) {
+    public WithdrawalEvents(final JournalFramer framer, final OriginWriter origin) {
         this.framer = framer;
         this.origin = origin;
     }
 
-    void rulesChanged(final Asset asset, final WithdrawalRules rules, final FixedText reason) {
+    public void rulesChanged(final Asset asset, final WithdrawalRules rules, final FixedText reason) {
         rulesChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),
@@ -37,7 +37,7 @@ final class WithdrawalEvents {
                 rulesChanged.buffer(), rulesChanged.offset() + WithdrawalRulesChangedEncoder.reasonEncodingOffset());
     }
 
-    void requested(final Withdrawal withdrawal) {
+    public void requested(final Withdrawal withdrawal) {
         final Account account = withdrawal.account();
         requested
                 .wrapAndApplyHeader(
@@ -62,7 +62,7 @@ final class WithdrawalEvents {
      * Writes the event for a completed or failed withdrawal. The transaction id is zero if it failed, and the reason is
      * empty if it completed.
      */
-    void ended(
+    public void ended(
             final Withdrawal withdrawal,
             final WithdrawalState state,
             final long networkFee,

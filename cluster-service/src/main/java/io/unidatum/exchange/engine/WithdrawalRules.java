@@ -7,7 +7,7 @@ package io.unidatum.exchange.engine;
  * @param dailyLimit the maximum that an account may request per UTC day, excluding fees; 0 means no limit.
  * @param enabled whether it can be withdrawn at all.
  */
-record WithdrawalRules(long fee, long minimum, long dailyLimit, boolean enabled) {
+public record WithdrawalRules(long fee, long minimum, long dailyLimit, boolean enabled) {
     /** The default rules, which disable withdrawals. */
     static final WithdrawalRules NONE = new WithdrawalRules(0, 0, 0, false);
 }

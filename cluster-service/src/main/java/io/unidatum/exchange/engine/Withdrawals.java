@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** The withdrawal rules of each asset and all open withdrawals. Finished withdrawals are not kept. */
-final class Withdrawals {
-    final WithdrawalDays days;
+public final class Withdrawals {
+    public final WithdrawalDays days;
 
     private final Map<Integer, WithdrawalRules> rules = new TreeMap<>();
     private final Long2ObjectHashMap<Withdrawal> open = new Long2ObjectHashMap<>();
     private final SnapshotBarrier barrier;
 
-    long nextId = 1;
+    public long nextId = 1;
 
     Withdrawals(final SnapshotBarrier barrier) {
         this.barrier = barrier;
@@ -23,16 +23,16 @@ final class Withdrawals {
     }
 
     /** Returns an asset's rules, or {@link WithdrawalRules#NONE} if none have been set. */
-    WithdrawalRules rules(final Asset asset) {
+    public WithdrawalRules rules(final Asset asset) {
         return rules.getOrDefault(asset.id, WithdrawalRules.NONE);
     }
 
-    void rules(final Asset asset, final WithdrawalRules value) {
+    public void rules(final Asset asset, final WithdrawalRules value) {
         rules.put(asset.id, value);
     }
 
     /** The rules that have been set, by ascending asset id. */
-    Map<Integer, WithdrawalRules> rules() {
+    public Map<Integer, WithdrawalRules> rules() {
         return rules;
     }
 
@@ -41,30 +41,30 @@ final class Withdrawals {
     }
 
     /** The open withdrawal with an id; null if there is none. */
-    Withdrawal get(final long id) {
+    public Withdrawal get(final long id) {
         return open.get(id);
     }
 
     /** Adds an open withdrawal. The caller places its hold. */
-    void add(final Withdrawal withdrawal) {
+    public void add(final Withdrawal withdrawal) {
         open.put(withdrawal.id(), withdrawal);
         withdrawal.account().openWithdrawals++;
     }
 
     /** Removes a withdrawal that has completed or failed. */
-    void remove(final Withdrawal withdrawal) {
+    public void remove(final Withdrawal withdrawal) {
         barrier.preserve(withdrawal.account());
         open.remove(withdrawal.id());
         withdrawal.account().openWithdrawals--;
     }
 
     /** Returns a new list of the open withdrawals, in no particular order. */
-    List<Withdrawal> all() {
+    public List<Withdrawal> all() {
         return new ArrayList<>(open.values());
     }
 
     /** Returns a new list of the open withdrawals, sorted by id. */
-    List<Withdrawal> sorted() {
+    public List<Withdrawal> sorted() {
         final List<Withdrawal> all = all();
         all.sort(Comparator.comparingLong(Withdrawal::id));
         return all;

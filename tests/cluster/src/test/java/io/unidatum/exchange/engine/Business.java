@@ -8,8 +8,8 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.util.List;
 
 /** A digest of the state that excludes the time and the remembered requests, which any command may change. */
-record Business(long stateHash, List<Long> counters) {
-    static Business of(final ExchangeStateMachine machine) {
+public record Business(long stateHash, List<Long> counters) {
+    public static Business of(final ExchangeStateMachine machine) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final long[] hash = {ChainHash.INITIAL};
         machine.takeSnapshot((buffer, offset, length) -> {

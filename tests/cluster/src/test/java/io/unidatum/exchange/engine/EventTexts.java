@@ -4,11 +4,11 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.util.List;
 
 /** Formats events as readable lines, for assertions on which orders they affect. */
-final class EventTexts {
+public final class EventTexts {
     private EventTexts() {}
 
     /** The events since the last call. */
-    static List<String> take(final Exchange exchange) {
+    public static List<String> take(final Exchange exchange) {
         return exchange.journal.take().stream().map(EventTexts::of).toList();
     }
 

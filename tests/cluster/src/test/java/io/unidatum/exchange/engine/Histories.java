@@ -8,10 +8,10 @@ import io.unidatum.exchange.testing.property.Generator;
 import java.util.List;
 
 /** Generators of random histories for property tests. They shrink towards fewer steps and smaller numbers. */
-final class Histories {
+public final class Histories {
     private Histories() {}
 
-    static Generator<List<Step>> upTo(final int length) {
+    public static Generator<List<Step>> upTo(final int length) {
         final Generator<Step> steps = choices -> new Step(
                 elementsOf(Steps.KINDS).next(choices),
                 elementsOf(Steps.ACCOUNTS).next(choices),

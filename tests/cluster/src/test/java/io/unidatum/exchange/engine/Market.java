@@ -21,18 +21,18 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A DEC/USD market with a maker and a taker, for tests of order types and market states. Time starts at 0 s. */
-final class Market {
-    static final long MAKER = 1001;
-    static final long TAKER = 1002;
+public final class Market {
+    public static final long MAKER = 1001;
+    public static final long TAKER = 1002;
 
-    final Exchange exchange = Exchange.opened();
+    public final Exchange exchange = Exchange.opened();
     final long start;
     /** The times at which the timer fired, keyed by the number of preceding commands. */
-    final Map<Integer, Long> timers = new HashMap<>();
+    public final Map<Integer, Long> timers = new HashMap<>();
 
     private final EventLines lines;
 
-    Market() {
+    public Market() {
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         exchange.fund(MAKER, "1000000", "100000000");
         exchange.fund(TAKER, "1000000", "100000000");
@@ -44,28 +44,28 @@ final class Market {
     }
 
     /** Sets the collar in parts per million, and the durations of its halt and of the reopening auction. */
-    void rules(final int collar, final long haltNs, final long auctionNs) {
+    public void rules(final int collar, final long haltNs, final long auctionNs) {
         accept(exchange.operate(
                 c -> c.setInstrumentRules(DEC_USD, d("1000000"), 100_000, collar, haltNs, auctionNs, "rules")));
     }
 
     /** Trades one lot, so that there is a last price. */
-    void lastPrice(final String price) {
+    public void lastPrice(final String price) {
         sell("0.01", price);
         buy("0.01", price);
         take();
     }
 
-    Response sell(final String quantity, final String price) {
+    public Response sell(final String quantity, final String price) {
         return exchange.limit(MAKER, Side.SELL, quantity, price);
     }
 
-    Response buy(final String quantity, final String price) {
+    public Response buy(final String quantity, final String price) {
         return exchange.limit(TAKER, Side.BUY, quantity, price);
     }
 
     /** Places a DEC/USD order. {@code changes} sets any fields beyond those of a limit order. */
-    Response order(
+    public Response order(
             final long account,
             final Side side,
             final OrderType type,
@@ -80,57 +80,57 @@ final class Market {
         });
     }
 
-    Response status(final InstrumentStatus status, final long durationNs) {
+    public Response status(final InstrumentStatus status, final long durationNs) {
         return exchange.operate(c -> c.setInstrumentStatus(DEC_USD, status, durationNs, "operator"));
     }
 
-    void set(final InstrumentStatus status) {
+    public void set(final InstrumentStatus status) {
         accept(status(status, 0));
     }
 
     /** Fires the timer at the given number of seconds after the start. */
-    void timer(final double seconds) {
+    public void timer(final double seconds) {
         exchange.now = Math.max(exchange.now, at(seconds));
         timers.put(exchange.log.size(), at(seconds));
         exchange.machine.onTimer(at(seconds));
     }
 
     /** Sets the time of the next command, in seconds after the start. */
-    void waitUntil(final double seconds) {
+    public void waitUntil(final double seconds) {
         exchange.now = at(seconds);
     }
 
-    long at(final double seconds) {
+    public long at(final double seconds) {
         return start + (long) (seconds * SECOND);
     }
 
     /** The events since the last call. */
-    List<String> take() {
+    public List<String> take() {
         return lines.of(exchange.journal.take());
     }
 
-    Instrument instrument() {
+    public Instrument instrument() {
         return exchange.machine.state().instruments.get(DEC_USD);
     }
 
     /** Creates a market with the latest encoding version. */
-    static Market newest() {
+    public static Market newest() {
         final Market market = new Market();
         accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         market.take();
         return market;
     }
 
-    long available(final long account, final int asset) {
+    public long available(final long account, final int asset) {
         final ExchangeState state = exchange.machine.state();
         return state.accounts.get(account).available(state.assets.get(asset));
     }
 
-    void assertEvents(final String... expected) {
+    public void assertEvents(final String... expected) {
         assertThat(take()).containsExactly(expected);
     }
 
-    void assertRejected(final RejectReason reason, final Response response) {
+    public void assertRejected(final RejectReason reason, final Response response) {
         assertThat(response.reason()).isEqualTo(reason);
         assertThat(take()).isEmpty();
     }

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Builds a NewOco command for DEC/USD. */
-final class OcoMessage implements Function<Commands, byte[]> {
+public final class OcoMessage implements Function<Commands, byte[]> {
     private final Consumer<NewOcoEncoder> fields;
 
     private OcoMessage(final Consumer<NewOcoEncoder> fields) {
         this.fields = fields;
     }
 
-    static OcoMessage of(final Side side, final String quantity, final String limitPrice, final String stopPrice) {
+    public static OcoMessage of(final Side side, final String quantity, final String limitPrice, final String stopPrice) {
         return new OcoMessage(pair -> pair.instrumentId(DEC_USD)
                 .side(side)
                 .timeInForce(TimeInForce.GTC)
@@ -31,26 +31,26 @@ final class OcoMessage implements Function<Commands, byte[]> {
         return new OcoMessage(fields.andThen(field));
     }
 
-    OcoMessage stopLimit(final String price) {
+    public OcoMessage stopLimit(final String price) {
         return with(pair -> pair.stopLimitPrice(d(price)));
     }
 
-    OcoMessage in(final TimeInForce timeInForce, final long expireTime) {
+    public OcoMessage in(final TimeInForce timeInForce, final long expireTime) {
         return with(pair -> pair.timeInForce(timeInForce).expireTime(expireTime));
     }
 
     /** Sets bits of {@link OrderFlag}. */
-    OcoMessage flags(final int flags) {
+    public OcoMessage flags(final int flags) {
         return with(pair -> pair.buffer()
                 .putShort(
                         pair.offset() + NewOcoEncoder.flagsEncodingOffset(), (short) flags, NewOcoEncoder.BYTE_ORDER));
     }
 
-    OcoMessage preventing(final SelfTradePrevention prevention) {
+    public OcoMessage preventing(final SelfTradePrevention prevention) {
         return with(pair -> pair.selfTradePrevention(prevention));
     }
 
-    OcoMessage ids(final String limitId, final String stopId) {
+    public OcoMessage ids(final String limitId, final String stopId) {
         return with(pair -> pair.clientOrderId(limitId).stopClientOrderId(stopId));
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Builds a NewOrder command of any type for DEC/USD. */
-final class OrderMessage implements Function<Commands, byte[]> {
+public final class OrderMessage implements Function<Commands, byte[]> {
     private Consumer<NewOrderEncoder> fields;
 
     private OrderMessage(final Consumer<NewOrderEncoder> fields) {
@@ -32,96 +32,96 @@ final class OrderMessage implements Function<Commands, byte[]> {
         return this;
     }
 
-    static OrderMessage limit(final Side side, final String quantity, final String price) {
+    public static OrderMessage limit(final Side side, final String quantity, final String price) {
         return of(side, OrderType.LIMIT, quantity).price(price);
     }
 
-    static OrderMessage market(final Side side, final String quantity) {
+    public static OrderMessage market(final Side side, final String quantity) {
         return of(side, OrderType.MARKET, quantity).in(TimeInForce.IOC);
     }
 
-    static OrderMessage forAmount(final String quoteAmount) {
+    public static OrderMessage forAmount(final String quoteAmount) {
         return market(Side.BUY, "0").amount(quoteAmount);
     }
 
-    static OrderMessage waiting(final OrderType type, final Side side, final String quantity, final String stopPrice) {
+    public static OrderMessage waiting(final OrderType type, final Side side, final String quantity, final String stopPrice) {
         return of(side, type, quantity).stopPrice(stopPrice);
     }
 
-    static OrderMessage stop(final Side side, final String quantity, final String stopPrice) {
+    public static OrderMessage stop(final Side side, final String quantity, final String stopPrice) {
         return waiting(OrderType.STOP, side, quantity, stopPrice);
     }
 
-    static OrderMessage stopLimit(
+    public static OrderMessage stopLimit(
             final Side side, final String quantity, final String stopPrice, final String limitPrice) {
         return waiting(OrderType.STOP_LIMIT, side, quantity, stopPrice).price(limitPrice);
     }
 
-    static OrderMessage takeProfit(final Side side, final String quantity, final String stopPrice) {
+    public static OrderMessage takeProfit(final Side side, final String quantity, final String stopPrice) {
         return waiting(OrderType.TAKE_PROFIT, side, quantity, stopPrice);
     }
 
-    static OrderMessage trailing(final Side side, final String quantity, final String offset) {
+    public static OrderMessage trailing(final Side side, final String quantity, final String offset) {
         return of(side, OrderType.TRAILING_STOP, quantity).offset(offset);
     }
 
-    static OrderMessage trailingBy(final Side side, final String quantity, final int partsPerMillion) {
+    public static OrderMessage trailingBy(final Side side, final String quantity, final int partsPerMillion) {
         return of(side, OrderType.TRAILING_STOP, quantity).rate(partsPerMillion);
     }
 
-    OrderMessage rate(final int partsPerMillion) {
+    public OrderMessage rate(final int partsPerMillion) {
         return with(order -> order.trailingRate(partsPerMillion));
     }
 
-    OrderMessage offset(final String offset) {
+    public OrderMessage offset(final String offset) {
         return with(order -> order.trailingOffset(d(offset)));
     }
 
-    OrderMessage price(final String limitPrice) {
+    public OrderMessage price(final String limitPrice) {
         return with(order -> order.price(d(limitPrice)));
     }
 
-    OrderMessage quantity(final String quantity) {
+    public OrderMessage quantity(final String quantity) {
         return with(order -> order.quantity(d(quantity)));
     }
 
-    OrderMessage stopPrice(final String stopPrice) {
+    public OrderMessage stopPrice(final String stopPrice) {
         return with(order -> order.stopPrice(d(stopPrice)));
     }
 
-    OrderMessage amount(final String amount) {
+    public OrderMessage amount(final String amount) {
         return with(order -> order.quoteAmount(d(amount)));
     }
 
-    OrderMessage in(final TimeInForce timeInForce) {
+    public OrderMessage in(final TimeInForce timeInForce) {
         return with(order -> order.timeInForce(timeInForce));
     }
 
-    OrderMessage until(final long time) {
+    public OrderMessage until(final long time) {
         return expiring(time).in(TimeInForce.GTD);
     }
 
-    OrderMessage expiring(final long time) {
+    public OrderMessage expiring(final long time) {
         return with(order -> order.expireTime(time));
     }
 
-    OrderMessage showing(final String displayQuantity) {
+    public OrderMessage showing(final String displayQuantity) {
         return with(order -> order.displayQuantity(d(displayQuantity)));
     }
 
-    OrderMessage preventing(final SelfTradePrevention prevention) {
+    public OrderMessage preventing(final SelfTradePrevention prevention) {
         return with(order -> order.selfTradePrevention(prevention));
     }
 
-    OrderMessage postOnly() {
+    public OrderMessage postOnly() {
         return with(order -> order.flags().postOnly(true));
     }
 
-    OrderMessage reduceOnly() {
+    public OrderMessage reduceOnly() {
         return with(order -> order.flags().reduceOnly(true));
     }
 
-    OrderMessage flags(final int flags) {
+    public OrderMessage flags(final int flags) {
         return with(order -> order.buffer()
                 .putShort(
                         order.offset() + NewOrderEncoder.flagsEncodingOffset(),
@@ -129,7 +129,7 @@ final class OrderMessage implements Function<Commands, byte[]> {
                         NewOrderEncoder.BYTE_ORDER));
     }
 
-    OrderMessage id(final String clientOrderId) {
+    public OrderMessage id(final String clientOrderId) {
         return with(order -> order.clientOrderId(clientOrderId));
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * Provides one valid command of every kind. The commands assume that account 1001 has a resting order with id 1, an
  * untriggered order with id 3, and an open withdrawal with id 1.
  */
-enum SampleCommands {
+public enum SampleCommands {
     GENESIS(OPERATOR, 0, c -> c.genesis(OPERATOR, "other", 1, 1)),
     NEW_LIMIT(
             GATEWAY,
@@ -96,9 +96,9 @@ enum SampleCommands {
     SET_RETENTION(OPERATOR, 0, c -> c.setRetention(Exchange.SECOND, 1)),
     REPORT_JOURNAL_SPACE(Exchange.NODE, 0, c -> c.reportSpace(1, true));
 
-    final PrincipalKey key;
-    final long account;
-    final Function<Commands, byte[]> command;
+    public final PrincipalKey key;
+    public final long account;
+    public final Function<Commands, byte[]> command;
 
     SampleCommands(final PrincipalKey key, final long account, final Function<Commands, byte[]> command) {
         this.key = key;
@@ -107,7 +107,7 @@ enum SampleCommands {
     }
 
     /** Returns the commands that schema version 1 added. */
-    static List<SampleCommands> ofVersion1() {
+    public static List<SampleCommands> ofVersion1() {
         return List.of(
                 CALL_AUCTION,
                 SET_INSTRUMENT_RULES,
@@ -122,7 +122,7 @@ enum SampleCommands {
     }
 
     /** Returns the commands that schema version 2 added. */
-    static List<SampleCommands> ofVersion2() {
+    public static List<SampleCommands> ofVersion2() {
         return List.of(
                 SET_WITHDRAWAL_RULES,
                 REQUEST_WITHDRAWAL,
@@ -134,19 +134,19 @@ enum SampleCommands {
     }
 
     /** Keys that have a role, and one that has none. */
-    static List<PrincipalKey> keys() {
+    public static List<PrincipalKey> keys() {
         return List.of(
                 OPERATOR, GATEWAY, Exchange.ADAPTER, Exchange.NODE, new PrincipalKey(0, 0, 0, 1), PrincipalKey.NONE);
     }
 
-    static Exchange exchange() {
+    public static Exchange exchange() {
         final Exchange exchange = Exchange.openedWithEverything();
         prepare(exchange);
         return exchange;
     }
 
     /** Sets up the state in which the samples are valid. */
-    static void prepare(final Exchange exchange) {
+    public static void prepare(final Exchange exchange) {
         exchange.fund(1001, "1000", "1000");
         exchange.fund(1002, "1000", "1000");
         exchange.limit(1001, Side.SELL, "5", "100");

@@ -4,8 +4,8 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.OrderBookListener;
 
 /** Counts trades without storing any events. */
-final class Silent implements OrderBookListener {
-    long trades;
+public final class Silent implements OrderBookListener {
+    public long trades;
 
     @Override
     public void accepted(final long orderId, final BookSide side, final long price, final long quantity) {}

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * Generates random commands of all order types. They use few accounts and a narrow price range, so that they interact
  * often.
  */
-final class SpecialOrderHistories {
+public final class SpecialOrderHistories {
     static final int ACCOUNTS = 4;
     private static final long FIRST_ACCOUNT = 1001;
     private static final OrderType[] TYPES = {
@@ -45,17 +45,17 @@ final class SpecialOrderHistories {
         InstrumentStatus.OPEN
     };
 
-    final Exchange exchange;
+    public final Exchange exchange;
     private final Random random;
     private boolean tradingOnly;
 
-    SpecialOrderHistories(final Exchange exchange, final long seed) {
+    public SpecialOrderHistories(final Exchange exchange, final long seed) {
         this.exchange = exchange;
         random = new Random(seed);
     }
 
     /** An exchange in encoding version 3 with the accounts, a narrow protection band, and maybe a collar. */
-    static Exchange opened(final boolean collar) {
+    public static Exchange opened(final boolean collar) {
         final Exchange exchange = Exchange.opened();
         exchange.operate(c -> c.setEncodingVersion(3));
         for (int i = 0; i < ACCOUNTS; i++) {
@@ -67,13 +67,13 @@ final class SpecialOrderHistories {
     }
 
     /** Excludes operator commands. */
-    SpecialOrderHistories tradingOnly() {
+    public SpecialOrderHistories tradingOnly() {
         tradingOnly = true;
         return this;
     }
 
     /** Sends one more command. */
-    Response step() {
+    public Response step() {
         exchange.now += random.nextInt(2_000_000);
         final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
         final int kind = random.nextInt(100);

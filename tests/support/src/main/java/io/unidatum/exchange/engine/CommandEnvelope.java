@@ -9,24 +9,24 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Encodes the common command header. The next command uses the current values of {@link #requestId}, {@link #account},
  * {@link #actor} and {@link #validUntil}.
  */
-abstract class CommandEnvelope {
-    long requestIdHigh = 0x1234;
-    long requestId;
-    long account;
-    long actor;
-    long connectionId;
-    long validUntil;
+public abstract class CommandEnvelope {
+    public long requestIdHigh = 0x1234;
+    public long requestId;
+    public long account;
+    public long actor;
+    public long connectionId;
+    public long validUntil;
 
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[32 * 1024]);
     private final CommandEncoder commands = new CommandEncoder(buffer, 0);
 
     /** Wraps messages in a batch. */
-    byte[] batch(final byte[]... messages) {
+    public byte[] batch(final byte[]... messages) {
         return batch(messages.length, messages);
     }
 
     /** Wraps messages in a batch with an explicit count, which may be wrong. */
-    byte[] batch(final int count, final byte[]... messages) {
+    public byte[] batch(final int count, final byte[]... messages) {
         next().batch().count(count);
         int length = commands.length();
         for (final byte[] each : messages) {
@@ -37,7 +37,7 @@ abstract class CommandEnvelope {
     }
 
     /** Begins the next command. */
-    CommandEncoder next() {
+    public CommandEncoder next() {
         return commands.requestId(requestIdHigh, requestId)
                 .account(account)
                 .actor(actor)
@@ -49,7 +49,7 @@ abstract class CommandEnvelope {
         encoder.w0(key.w0()).w1(key.w1()).w2(key.w2()).w3(key.w3());
     }
 
-    byte[] message() {
+    public byte[] message() {
         return Arrays.copyOf(buffer.byteArray(), commands.length());
     }
 }

@@ -54,7 +54,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Formats commands and responses as readable text, omitting zero and absent fields. */
-final class CommandText {
+public final class CommandText {
     private static final Map<Integer, Supplier<MessageDecoderFlyweight>> DECODERS = new HashMap<>();
 
     static {
@@ -158,7 +158,7 @@ final class CommandText {
     }
 
     /** Returns a new decoder for a command template. */
-    static MessageDecoderFlyweight decoder(final int templateId) {
+    public static MessageDecoderFlyweight decoder(final int templateId) {
         return DECODERS.get(templateId).get();
     }
 

@@ -16,30 +16,30 @@ import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
 /** Adds operator and adapter commands to the trader commands. Every method returns a newly allocated message. */
-final class Commands extends TraderCommands {
-    byte[] genesis(final PrincipalKey operator, final String clusterName, final int makerRate, final int takerRate) {
+public final class Commands extends TraderCommands {
+    public byte[] genesis(final PrincipalKey operator, final String clusterName, final int makerRate, final int takerRate) {
         final GenesisEncoder encoder = next().genesis();
         key(encoder.operatorKey(), operator);
         encoder.clusterName(clusterName).makerRate(makerRate).takerRate(takerRate);
         return message();
     }
 
-    byte[] setSpendingLimit(final long key, final String asset, final long amount, final SpendingPeriod period) {
+    public byte[] setSpendingLimit(final long key, final String asset, final long amount, final SpendingPeriod period) {
         new SpendingLimit(asset, amount, period).encode(next(), key);
         return message();
     }
 
-    byte[] timeQuery() {
+    public byte[] timeQuery() {
         next().clusterTimeQuery();
         return message();
     }
 
-    byte[] createAsset(final int id, final String name) {
+    public byte[] createAsset(final int id, final String name) {
         next().createAsset().assetId(id).name(name);
         return message();
     }
 
-    byte[] createInstrument(
+    public byte[] createInstrument(
             final long id,
             final String symbol,
             final int base,
@@ -60,11 +60,11 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setInstrumentStatus(final long id, final InstrumentStatus status, final String reason) {
+    public byte[] setInstrumentStatus(final long id, final InstrumentStatus status, final String reason) {
         return setInstrumentStatus(id, status, 0, reason);
     }
 
-    byte[] setInstrumentStatus(
+    public byte[] setInstrumentStatus(
             final long id, final InstrumentStatus status, final long durationNs, final String reason) {
         next().setInstrumentStatus()
                 .instrumentId(id)
@@ -74,7 +74,7 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setInstrumentRules(
+    public byte[] setInstrumentRules(
             final long id,
             final long maxQuantity,
             final int band,
@@ -93,12 +93,12 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] createAccount(final int feeTier) {
+    public byte[] createAccount(final int feeTier) {
         next().createAccount().feeTier((short) feeTier);
         return message();
     }
 
-    byte[] setAccount(
+    public byte[] setAccount(
             final AccountStatus status,
             final int feeTier,
             final long maxOpenOrders,
@@ -113,12 +113,12 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setVolumeTier(final int tier, final int asset, final long minVolume) {
+    public byte[] setVolumeTier(final int tier, final int asset, final long minVolume) {
         next().setVolumeTier().feeTier((short) tier).assetId(asset).minVolume(minVolume);
         return message();
     }
 
-    byte[] setMarketFees(
+    public byte[] setMarketFees(
             final long instrument, final int tier, final int makerRate, final int takerRate, final boolean enabled) {
         next().setMarketFees()
                 .instrumentId(instrument)
@@ -129,16 +129,16 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setFeeTier(final int tier, final int makerRate, final int takerRate) {
+    public byte[] setFeeTier(final int tier, final int makerRate, final int takerRate) {
         next().setFeeTier().feeTier((short) tier).makerRate(makerRate).takerRate(takerRate);
         return message();
     }
 
-    byte[] setApiKey(final long id, final long generation, final boolean enabled) {
+    public byte[] setApiKey(final long id, final long generation, final boolean enabled) {
         return setApiKey(id, generation, enabled, Permissions.READ | Permissions.TRADE);
     }
 
-    byte[] setApiKey(final long id, final long generation, final boolean enabled, final int permissions) {
+    public byte[] setApiKey(final long id, final long generation, final boolean enabled, final int permissions) {
         final SetApiKeyEncoder encoder = next().setApiKey();
         encoder.apiKeyId(id)
                 .generation(generation)
@@ -153,7 +153,7 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setApiKey(final long id, final long generation, final long expireTime, final String networks) {
+    public byte[] setApiKey(final long id, final long generation, final long expireTime, final String networks) {
         final SetApiKeyEncoder encoder = next().setApiKey();
         encoder.apiKeyId(id)
                 .generation(generation)
@@ -164,45 +164,45 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setPrincipal(final PrincipalKey key, final Role role, final boolean enabled) {
+    public byte[] setPrincipal(final PrincipalKey key, final Role role, final boolean enabled) {
         final SetPrincipalEncoder encoder = next().setPrincipal();
         key(encoder.publicKey(), key);
         encoder.role(role).enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE);
         return message();
     }
 
-    byte[] deposit(final int asset, final long amount, final long depositId) {
+    public byte[] deposit(final int asset, final long amount, final long depositId) {
         return deposit(asset, amount, depositId, 0);
     }
 
-    byte[] deposit(final int asset, final long amount, final long depositId, final long checkedSequence) {
+    public byte[] deposit(final int asset, final long amount, final long depositId, final long checkedSequence) {
         final DepositEncoder encoder = next().deposit().checkedSequence(checkedSequence);
         encoder.assetId(asset).amount(amount);
         encoder.depositId().w0(depositId).w1(0).w2(0).w3(0);
         return message();
     }
 
-    byte[] adjust(final int asset, final long amount, final String reason) {
+    public byte[] adjust(final int asset, final long amount, final String reason) {
         next().adjustBalance().assetId(asset).amount(amount).reason(reason);
         return message();
     }
 
-    byte[] recordStateHash() {
+    public byte[] recordStateHash() {
         next().recordStateHash();
         return message();
     }
 
-    byte[] raiseIds(final long lastOrder, final long lastTrade, final long lastWithdrawal) {
+    public byte[] raiseIds(final long lastOrder, final long lastTrade, final long lastWithdrawal) {
         next().raiseIds().lastOrderId(lastOrder).lastTradeId(lastTrade).lastWithdrawalId(lastWithdrawal);
         return message();
     }
 
-    byte[] setEncodingVersion(final int version) {
+    public byte[] setEncodingVersion(final int version) {
         next().setEncodingVersion().encodingVersion(version);
         return message();
     }
 
-    byte[] setConsumer(final String consumer, final boolean enabled, final String reason) {
+    public byte[] setConsumer(final String consumer, final boolean enabled, final String reason) {
         next().setConsumer()
                 .consumer(consumer)
                 .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
@@ -210,17 +210,17 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] acknowledge(final String consumer, final long sequence, final long position) {
+    public byte[] acknowledge(final String consumer, final long sequence, final long position) {
         next().acknowledgeJournal().consumer(consumer).sequence(sequence).position(position);
         return message();
     }
 
-    byte[] setCapacity(final Capacity limits) {
+    public byte[] setCapacity(final Capacity limits) {
         limits.encode(next().setCapacity().reason("why").limits());
         return message();
     }
 
-    byte[] setRetention(final long marginNs, final int scarceMembers) {
+    public byte[] setRetention(final long marginNs, final int scarceMembers) {
         next().setRetention()
                 .marginNs(marginNs)
                 .scarceMembers((short) scarceMembers)
@@ -228,7 +228,7 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] reportSpace(final int memberId, final boolean scarce) {
+    public byte[] reportSpace(final int memberId, final boolean scarce) {
         next().reportJournalSpace()
                 .memberId((short) memberId)
                 .state(scarce ? SpaceState.SCARCE : SpaceState.AMPLE)
@@ -236,12 +236,12 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] balancesQuery(final long cursor) {
+    public byte[] balancesQuery(final long cursor) {
         next().balancesQuery().cursor(cursor);
         return message();
     }
 
-    byte[] setAccountLimits(
+    public byte[] setAccountLimits(
             final long instrument, final long maxQuantity, final long maxNotional, final long maxPosition) {
         next().setAccountLimits()
                 .instrumentId(instrument)
@@ -252,7 +252,7 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] setWithdrawalRules(
+    public byte[] setWithdrawalRules(
             final int asset,
             final long fee,
             final long minimum,
@@ -269,7 +269,7 @@ final class Commands extends TraderCommands {
         return message();
     }
 
-    byte[] endWithdrawal(
+    public byte[] endWithdrawal(
             final long id,
             final WithdrawalState state,
             final long networkFee,

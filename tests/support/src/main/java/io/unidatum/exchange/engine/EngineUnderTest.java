@@ -5,15 +5,15 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Wraps a state machine and captures its journal. */
-final class EngineUnderTest {
+public final class EngineUnderTest {
     /** An odd message offset, to catch code that assumes a particular offset or alignment. */
     private static final int OFFSET = 3;
 
-    final Tape tape = new Tape();
-    final ExchangeStateMachine machine = new ExchangeStateMachine(tape, 7, SenderCheck.NONE);
+    public final Tape tape = new Tape();
+    public final ExchangeStateMachine machine = new ExchangeStateMachine(tape, 7, SenderCheck.NONE);
 
     /** Applies an input to the engine and returns the response, which is empty unless the input is a command. */
-    byte[] apply(final StepWriter.Input input) {
+    public byte[] apply(final StepWriter.Input input) {
         if (input.message() == null) {
             if (input.sessionCloses()) {
                 machine.onSessionClosed(input.time(), input.sessionId());
@@ -35,7 +35,7 @@ final class EngineUnderTest {
         return response;
     }
 
-    List<byte[]> snapshot() {
+    public List<byte[]> snapshot() {
         final List<byte[]> messages = new ArrayList<>();
         machine.takeSnapshot((buffer, offset, length) -> {
             final byte[] message = new byte[length];
@@ -46,7 +46,7 @@ final class EngineUnderTest {
     }
 
     /** Loads snapshot messages into the state machine, which must not have been used yet. */
-    void restore(final List<byte[]> messages) {
+    public void restore(final List<byte[]> messages) {
         for (final byte[] message : messages) {
             machine.onSnapshotMessage(new UnsafeBuffer(message), 0, message.length);
         }

@@ -8,7 +8,8 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /** Decoded events without their origins, so that tests can compare whole event lists. */
-sealed interface Event {
+public sealed interface Event {
+    /** An order has passed its checks, and its funds are held. */
     record Accepted(
             long orderId,
             long account,
@@ -26,6 +27,7 @@ sealed interface Event {
             String clientOrderId)
             implements Event {}
 
+    /** An order has entered the book. */
     record Rested(long orderId, long instrumentSequence, long price, long quantity, long instrument, Side side)
             implements Event {}
 
@@ -41,6 +43,7 @@ sealed interface Event {
             long quoteAvailable,
             long quoteHeld) {}
 
+    /** A trade between a maker and a taker. */
     record Traded(
             long tradeId,
             long instrument,
@@ -53,6 +56,7 @@ sealed interface Event {
             Side takerSide)
             implements Event {}
 
+    /** The remaining quantity of an order was cancelled. */
     record Cancelled(
             long orderId,
             long account,
@@ -67,6 +71,7 @@ sealed interface Event {
             CancelReason reason)
             implements Event {}
 
+    /** An open order has new terms. */
     record Amended(
             long orderId,
             long account,
@@ -84,10 +89,12 @@ sealed interface Event {
             boolean priorityKept)
             implements Event {}
 
+    /** A balance has changed for a reason other than trading. */
     record BalanceChanged(
             long account, long accountSequence, int asset, long amount, long available, long held, boolean deposit)
             implements Event {}
 
+    /** An account was created, or its settings have changed. */
     record AccountChanged(
             long account,
             long accountSequence,
@@ -107,6 +114,7 @@ sealed interface Event {
             boolean byCommand)
             implements Event {}
 
+    /** An instrument has new trading rules. */
     record RulesChanged(
             long instrument,
             long instrumentSequence,
@@ -118,15 +126,18 @@ sealed interface Event {
             String reason)
             implements Event {}
 
+    /** A call auction has found its price. */
     record Uncrossed(long instrument, long instrumentSequence, long price, long volume, long surplus)
             implements Event {}
 
     /** A trade of kind AUCTION. */
     record AuctionTraded(Traded trade) implements Event {}
 
+    /** An iceberg shows its next part. */
     record Refilled(long orderId, long instrumentSequence, long price, long quantity, long instrument, Side side)
             implements Event {}
 
+    /** An account has new risk limits. */
     record LimitsChanged(
             long account,
             long accountSequence,
@@ -151,6 +162,7 @@ sealed interface Event {
             boolean byCommand)
             implements Event {}
 
+    /** An account's dead-man timer has changed. */
     record DeadManTimerSet(long account, long accountSequence, long timeoutNs, long deadline, boolean byCommand)
             implements Event {}
 
@@ -168,6 +180,7 @@ sealed interface Event {
             int trailingRate)
             implements Event {}
 
+    /** A conditional order was triggered. */
     record Triggered(
             long orderId,
             long account,
@@ -180,6 +193,7 @@ sealed interface Event {
             Side side)
             implements Event {}
 
+    /** The exchange has reduced the quantity of an open order. */
     record Reduced(
             long orderId,
             long account,
@@ -196,6 +210,7 @@ sealed interface Event {
             CancelReason reason)
             implements Event {}
 
+    /** A fee tier has new rates. */
     record FeeTierChanged(int tier, int makerRate, int takerRate) implements Event {}
 
     /** Any other event, as its decoder shows it. */

@@ -13,44 +13,44 @@ import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A state machine under test, with helpers for sending commands to it. */
-final class Exchange {
-    static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
-    static final PrincipalKey GATEWAY = new PrincipalKey(5, 6, 7, 8);
-    static final PrincipalKey ADAPTER = new PrincipalKey(9, 10, 11, 12);
-    static final PrincipalKey NODE = new PrincipalKey(14, 0, 0, 14);
-    static final int DEC = 1;
-    static final int USD = 2;
-    static final int BTC = 3;
-    static final long DEC_USD = 1;
-    static final long BTC_USD = 2;
-    static final long DEC_BTC = 3;
+public final class Exchange {
+    public static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
+    public static final PrincipalKey GATEWAY = new PrincipalKey(5, 6, 7, 8);
+    public static final PrincipalKey ADAPTER = new PrincipalKey(9, 10, 11, 12);
+    public static final PrincipalKey NODE = new PrincipalKey(14, 0, 0, 14);
+    public static final int DEC = 1;
+    public static final int USD = 2;
+    public static final int BTC = 3;
+    public static final long DEC_USD = 1;
+    public static final long BTC_USD = 2;
+    public static final long DEC_BTC = 3;
     static final int MAKER_RATE = 1000;
     static final int TAKER_RATE = 2000;
-    static final long START = 1_700_000_000_000_000_000L;
-    static final long SECOND = 1_000_000_000L;
+    public static final long START = 1_700_000_000_000_000_000L;
+    public static final long SECOND = 1_000_000_000L;
 
     /** A command that was sent, and its response. */
-    record Logged(PrincipalKey key, long time, byte[] message, byte[] response) {}
+    public record Logged(PrincipalKey key, long time, byte[] message, byte[] response) {}
 
-    final RecordedJournal journal = new RecordedJournal();
-    final List<Logged> log = new ArrayList<>();
-    final Commands commands = new Commands();
-    final ExchangeStateMachine machine;
-    long now = START;
+    public final RecordedJournal journal = new RecordedJournal();
+    public final List<Logged> log = new ArrayList<>();
+    public final Commands commands = new Commands();
+    public final ExchangeStateMachine machine;
+    public long now = START;
     /** The cluster session on which commands arrive. */
-    long clusterSessionId = -1;
+    public long clusterSessionId = -1;
 
     private long depositId;
 
-    Exchange() {
+    public Exchange() {
         this(EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
-    Exchange(final int maxRememberedRequests) {
+    public Exchange(final int maxRememberedRequests) {
         this(SenderCheck.NONE, maxRememberedRequests);
     }
 
-    Exchange(final SenderCheck senders) {
+    public Exchange(final SenderCheck senders) {
         this(senders, EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
@@ -61,20 +61,20 @@ final class Exchange {
     /**
      * Creates an exchange with three assets and three instruments. Fee tier 0 charges makers 0.1 % and takers 0.2 %.
      */
-    static Exchange opened() {
+    public static Exchange opened() {
         final Exchange exchange = new Exchange();
         exchange.open();
         return exchange;
     }
 
     /** As {@link #opened}, with encoding version 3 switched on. */
-    static Exchange openedWithEverything() {
+    public static Exchange openedWithEverything() {
         final Exchange exchange = opened();
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         return exchange;
     }
 
-    void open() {
+    public void open() {
         accept(operate(c -> c.genesis(OPERATOR, "test", MAKER_RATE, TAKER_RATE)));
         accept(operate(c -> c.setPrincipal(GATEWAY, Role.GATEWAY, true)));
         accept(operate(c -> c.setPrincipal(ADAPTER, Role.ADAPTER, true)));
@@ -90,31 +90,31 @@ final class Exchange {
     }
 
     /** Creates an account and credits it. */
-    void fund(final long account, final String dec, final String usd) {
+    public void fund(final long account, final String dec, final String usd) {
         accept(operate(account, c -> c.createAccount(0)));
         deposit(account, DEC, dec);
         deposit(account, USD, usd);
     }
 
-    void deposit(final long account, final int asset, final String amount) {
+    public void deposit(final long account, final int asset, final String amount) {
         if (d(amount) != 0) {
             accept(adapt(account, c -> c.deposit(asset, d(amount), ++depositId)));
         }
     }
 
-    Response limit(final long account, final Side side, final String quantity, final String price) {
+    public Response limit(final long account, final Side side, final String quantity, final String price) {
         return order(account, side, OrderType.LIMIT, TimeInForce.GTC, quantity, price, "");
     }
 
-    Response ioc(final long account, final Side side, final String quantity, final String price) {
+    public Response ioc(final long account, final Side side, final String quantity, final String price) {
         return order(account, side, OrderType.LIMIT, TimeInForce.IOC, quantity, price, "");
     }
 
-    Response market(final long account, final Side side, final String quantity) {
+    public Response market(final long account, final Side side, final String quantity) {
         return order(account, side, OrderType.MARKET, TimeInForce.IOC, quantity, "0", "");
     }
 
-    Response order(
+    public Response order(
             final long account,
             final Side side,
             final OrderType type,
@@ -125,32 +125,32 @@ final class Exchange {
         return trade(account, c -> c.newOrder(DEC_USD, side, type, timeInForce, d(price), d(quantity), clientOrderId));
     }
 
-    Response cancel(final long account, final long orderId) {
+    public Response cancel(final long account, final long orderId) {
         return trade(account, c -> c.cancel(orderId, ""));
     }
 
-    Response amend(final long account, final long orderId, final String newPrice, final String newQuantity) {
+    public Response amend(final long account, final long orderId, final String newPrice, final String newQuantity) {
         return trade(account, c -> c.amend(orderId, "", d(newPrice), d(newQuantity)));
     }
 
-    Response operate(final Function<Commands, byte[]> command) {
+    public Response operate(final Function<Commands, byte[]> command) {
         return operate(0, command);
     }
 
-    Response operate(final long account, final Function<Commands, byte[]> command) {
+    public Response operate(final long account, final Function<Commands, byte[]> command) {
         return send(OPERATOR, account, command);
     }
 
-    Response adapt(final long account, final Function<Commands, byte[]> command) {
+    public Response adapt(final long account, final Function<Commands, byte[]> command) {
         return send(ADAPTER, account, command);
     }
 
-    Response trade(final long account, final Function<Commands, byte[]> command) {
+    public Response trade(final long account, final Function<Commands, byte[]> command) {
         return send(GATEWAY, account, command);
     }
 
     /** Sends a new request of an account, valid for five seconds. */
-    Response send(final PrincipalKey key, final long account, final Function<Commands, byte[]> command) {
+    public Response send(final PrincipalKey key, final long account, final Function<Commands, byte[]> command) {
         commands.requestId++;
         commands.account = account;
         commands.validUntil = now + 5 * SECOND;
@@ -158,13 +158,13 @@ final class Exchange {
     }
 
     /** Advances the clock and fires the timer. */
-    void pass(final long nanos) {
+    public void pass(final long nanos) {
         now += nanos;
         machine.onTimer(now);
     }
 
     /** Returns the outcomes of the last command; a batch has one per inner command. */
-    List<Response> responses() {
+    public List<Response> responses() {
         final byte[] response = log.get(log.size() - 1).response;
         final List<Response> responses = new ArrayList<>();
         for (int at = 0; at < response.length; at += Response.LENGTH) {
@@ -174,7 +174,7 @@ final class Exchange {
     }
 
     /** Sends a message as it is. */
-    Response send(final PrincipalKey key, final byte[] message) {
+    public Response send(final PrincipalKey key, final byte[] message) {
         now += 1000;
         // Use an odd offset to catch code that assumes a particular offset or alignment.
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 3]);
@@ -186,17 +186,17 @@ final class Exchange {
         return Response.decode(machine.response());
     }
 
-    static byte[] response(final ExchangeStateMachine machine, final int length) {
+    public static byte[] response(final ExchangeStateMachine machine, final int length) {
         final byte[] response = new byte[length];
         machine.response().getBytes(0, response);
         return response;
     }
 
-    List<byte[]> snapshot() {
+    public List<byte[]> snapshot() {
         return snapshotOf(machine);
     }
 
-    static List<byte[]> snapshotOf(final ExchangeStateMachine machine) {
+    public static List<byte[]> snapshotOf(final ExchangeStateMachine machine) {
         final List<byte[]> messages = new ArrayList<>();
         machine.takeSnapshot((buffer, offset, length) -> {
             final byte[] message = new byte[length];
@@ -206,18 +206,18 @@ final class Exchange {
         return messages;
     }
 
-    static void restore(final ExchangeStateMachine machine, final List<byte[]> messages) {
+    public static void restore(final ExchangeStateMachine machine, final List<byte[]> messages) {
         for (final byte[] message : messages) {
             machine.onSnapshotMessage(new UnsafeBuffer(message), 0, message.length);
         }
     }
 
-    static void accept(final Response outcome) {
+    public static void accept(final Response outcome) {
         assertThat(outcome.isAccepted()).as("%s", outcome).isTrue();
     }
 
     /** Parses a decimal into base units. */
-    static long d(final String decimal) {
+    public static long d(final String decimal) {
         return Decimal8.parse(decimal);
     }
 }

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks the invariants that the engine's state must satisfy after every command. */
-final class Invariants {
+public final class Invariants {
     private Invariants() {}
 
-    static void check(final ExchangeState state, final String context) {
+    public static void check(final ExchangeState state, final String context) {
         final Map<Long, long[]> heldBy = new HashMap<>();
         final Map<Long, Integer> openOrders = new HashMap<>();
         final Set<Long> ids = new HashSet<>();

@@ -22,28 +22,28 @@ import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Feeds the same commands to the state machine and the reference model, and compares their output byte for byte. */
-final class ModelledExchange {
-    final EngineUnderTest engine = new EngineUnderTest();
-    final ModelExchange model = new ModelExchange();
+public final class ModelledExchange {
+    public final EngineUnderTest engine = new EngineUnderTest();
+    public final ModelExchange model = new ModelExchange();
     /** All inputs so far. */
-    final List<StepWriter.Input> log = new ArrayList<>();
+    public final List<StepWriter.Input> log = new ArrayList<>();
     /** The engine's response to each input. */
-    final List<byte[]> responses = new ArrayList<>();
+    public final List<byte[]> responses = new ArrayList<>();
 
     /** Coverage counters, by name. */
-    final Map<String, Long> seen = new TreeMap<>();
+    public final Map<String, Long> seen = new TreeMap<>();
 
     private final JournalInvariants journalInvariants = new JournalInvariants();
     private final StopLossInvariant stopLosses = new StopLossInvariant(what -> seen.merge(what, 1L, Long::sum));
     private final StepWriter writer;
     private final int setUp;
 
-    ModelledExchange() {
+    public ModelledExchange() {
         this(JournalFramer.LAST_ENCODING_VERSION);
     }
 
     /** Sets up an exchange with the features of the given encoding version. */
-    ModelledExchange(final int encodingVersion) {
+    public ModelledExchange(final int encodingVersion) {
         final Exchange sample = Exchange.opened();
         for (long account = StepWriter.FIRST_ACCOUNT; account < StepWriter.FIRST_ACCOUNT + 5; account++) {
             sample.fund(account, "300", "25000");
@@ -84,25 +84,25 @@ final class ModelledExchange {
     }
 
     /** Switches an encoding version on. */
-    void switchOn(final int encodingVersion) {
+    public void switchOn(final int encodingVersion) {
         journalInvariants.state.countPositions();
         operate(commands -> commands.setEncodingVersion(encodingVersion));
     }
 
     /** Sets both the threshold of purges and the size of their slices. */
-    void sliceSize(final int orders) {
+    public void sliceSize(final int orders) {
         engine.machine.state().purges.threshold = orders;
         engine.machine.state().purges.sliceSize = orders;
         model.sliceSize(orders);
     }
 
     /** Fires the timer without letting time pass. */
-    void fireTimer() {
+    public void fireTimer() {
         apply(new StepWriter.Input(writer.now(), null, 0, null, false));
     }
 
     /** Sends an operator's command. */
-    void operate(final Function<Commands, byte[]> command) {
+    public void operate(final Function<Commands, byte[]> command) {
         final Commands commands = new Commands();
         commands.requestId = (1L << 40) + log.size();
         commands.validUntil = writer.now() + Exchange.SECOND;
@@ -111,23 +111,23 @@ final class ModelledExchange {
     }
 
     /** Applies one step to the engine and the model, and compares the results. */
-    void step(final Step step) {
+    public void step(final Step step) {
         apply(writer.toInput(step));
     }
 
     /** The command that a step would send now. */
-    byte[] message(final Step step) {
+    public byte[] message(final Step step) {
         return writer.message(step);
     }
 
     /** Sends a raw message with the key that the step would use, and returns the common response. */
-    byte[] send(final Step step, final byte[] message) {
+    public byte[] send(final Step step, final byte[] message) {
         apply(writer.toInput(step, message));
         return responses.get(responses.size() - 1);
     }
 
     /** Applies an input to the engine and the model, and compares the results. */
-    void apply(final StepWriter.Input input) {
+    public void apply(final StepWriter.Input input) {
         log.add(input);
         final byte[] expected = applyToModel(input);
         final byte[] actual;

@@ -15,9 +15,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Collects journal frames and their decoded events, and checks each frame's length, sequence and chain hash. */
-final class RecordedJournal implements JournalSink {
+public final class RecordedJournal implements JournalSink {
     /** A frame's bytes, compared by content. */
-    record Frame(byte[] bytes) {
+    public record Frame(byte[] bytes) {
         @Override
         public boolean equals(final Object other) {
             return other instanceof Frame frame && Arrays.equals(bytes, frame.bytes);
@@ -29,7 +29,7 @@ final class RecordedJournal implements JournalSink {
         }
     }
 
-    final List<Frame> frames = new ArrayList<>();
+    public final List<Frame> frames = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -39,28 +39,28 @@ final class RecordedJournal implements JournalSink {
     private long position;
     private boolean commandEnded = true;
 
-    RecordedJournal() {}
+    public RecordedJournal() {}
 
     /** Creates a journal that continues from the position of a restored state machine. */
-    RecordedJournal(final ExchangeStateMachine machine) {
+    public RecordedJournal(final ExchangeStateMachine machine) {
         startAt(machine);
     }
 
-    void startAt(final ExchangeStateMachine machine) {
+    public void startAt(final ExchangeStateMachine machine) {
         lastSequence = machine.lastSequence();
         chainHash = machine.chainHash();
         position = machine.journalPosition();
     }
 
     /** The events since the last call. */
-    List<Event> take() {
+    public List<Event> take() {
         final List<Event> taken = List.copyOf(events);
         events.clear();
         return taken;
     }
 
     /** Whether the most recent frame was the final frame of its command. */
-    boolean hasCommandEnded() {
+    public boolean hasCommandEnded() {
         return commandEnded;
     }
 
@@ -104,7 +104,7 @@ final class RecordedJournal implements JournalSink {
     }
 
     /** Wraps raw bytes, such as a snapshot message, in a buffer. */
-    static DirectBuffer buffer(final byte[] bytes) {
+    public static DirectBuffer buffer(final byte[] bytes) {
         return new UnsafeBuffer(bytes);
     }
 }

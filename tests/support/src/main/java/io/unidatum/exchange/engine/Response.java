@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.DirectBuffer;
 
 /** A decoded CommandOutcome. */
-record Response(
+public record Response(
         long requestIdHigh,
         long requestIdLow,
         long account,
@@ -27,13 +27,13 @@ record Response(
         long lastSequence,
         long time) {
 
-    static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.BLOCK_LENGTH;
+    public static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + CommandOutcomeDecoder.BLOCK_LENGTH;
 
-    static Response decode(final DirectBuffer buffer) {
+    public static Response decode(final DirectBuffer buffer) {
         return of(new CommandOutcomeDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
     }
 
-    static Response of(final CommandOutcomeDecoder decoder) {
+    public static Response of(final CommandOutcomeDecoder decoder) {
         return new Response(
                 decoder.requestIdHigh(),
                 decoder.requestIdLow(),
@@ -53,7 +53,7 @@ record Response(
                 decoder.time());
     }
 
-    boolean isAccepted() {
+    public boolean isAccepted() {
         return reason == RejectReason.NONE;
     }
 }

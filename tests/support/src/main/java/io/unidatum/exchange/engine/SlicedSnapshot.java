@@ -12,14 +12,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Takes a snapshot incrementally, and compares it byte for byte with a complete snapshot taken at the moment when it
  * started.
  */
-final class SlicedSnapshot {
+public final class SlicedSnapshot {
     private final List<byte[]> expected = new ArrayList<>();
     private final List<Message> messages = new ArrayList<>();
     private final ExchangeStateMachine machine;
 
     private record Message(SnapshotKey key, byte[] bytes) {}
 
-    SlicedSnapshot(final ExchangeStateMachine machine) {
+    public SlicedSnapshot(final ExchangeStateMachine machine) {
         this.machine = machine;
         machine.takeSnapshot((buffer, offset, length) -> expected.add(copy(buffer, offset, length)));
         machine.beginSnapshot(
@@ -27,7 +27,7 @@ final class SlicedSnapshot {
     }
 
     /** Writes a slice. If that completes the snapshot, checks it and returns true. */
-    boolean advance(final int count) {
+    public boolean advance(final int count) {
         final boolean isComplete = machine.continueSnapshot(count);
         if (isComplete) {
             check();
@@ -35,13 +35,13 @@ final class SlicedSnapshot {
         return isComplete;
     }
 
-    void finish() {
+    public void finish() {
         if (!advance(Integer.MAX_VALUE)) {
             throw new AssertionError("the snapshot does not end");
         }
     }
 
-    int messageCount() {
+    public int messageCount() {
         return messages.size();
     }
 

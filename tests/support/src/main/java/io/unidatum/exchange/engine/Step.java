@@ -4,9 +4,9 @@ package io.unidatum.exchange.engine;
  * One random step, described by small numbers that shrink well. {@link StepWriter} interprets it only when it runs,
  * because it may refer to an order created by an earlier step.
  */
-record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, int c, int d) {
+public record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, int c, int d) {
     /** The type of a step, with its relative frequency. */
-    enum Kind {
+    public enum Kind {
         LIMIT(14),
         IOC(3),
         FOK(3),
@@ -62,7 +62,7 @@ record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, i
     }
 
     /** Derives a step with shifted values, for the parts of a batch or order list. */
-    Step with(final Kind other, final int shift) {
+    public Step with(final Kind other, final int shift) {
         return new Step(
                 other, account, instrument, buy ^ shift % 2 == 1, a + 7 * shift, b + shift, c + shift, d + shift);
     }

@@ -26,9 +26,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Converts steps into exchange inputs: commands with their sender's key, timer events and session closures. */
-final class StepWriter {
+public final class StepWriter {
     /** An input to the exchange: a command if it has a message, otherwise a session closure or a timer event. */
-    record Input(long time, PrincipalKey key, long sessionId, byte[] message, boolean sessionCloses) {
+    public record Input(long time, PrincipalKey key, long sessionId, byte[] message, boolean sessionCloses) {
         @Override
         public String toString() {
             final String at = "+" + (time - Exchange.START) / 1000 + " us ";

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Generates random step histories. */
-final class Steps {
+public final class Steps {
     /** The inclusive upper bound of a step's values. */
     static final int MAX = 500;
 
@@ -29,7 +29,7 @@ final class Steps {
     private Steps() {}
 
     /** Generates a history from the given random source. */
-    static List<Step> random(final Random random, final int length) {
+    public static List<Step> random(final Random random, final int length) {
         final List<Step> steps = new ArrayList<>(length);
         for (int i = 0; i < length; i++) {
             steps.add(new Step(

@@ -12,7 +12,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Collects journal frames and their events as bytes, and checks each frame's length, sequence and chain hash. */
-final class Tape implements JournalSink {
+public final class Tape implements JournalSink {
     /** A frame's bytes, compared by content. */
     record Frame(byte[] bytes) {
         @Override
@@ -26,7 +26,7 @@ final class Tape implements JournalSink {
         }
     }
 
-    final List<Frame> frames = new ArrayList<>();
+    public final List<Frame> frames = new ArrayList<>();
     private final List<ModelEvent> events = new ArrayList<>();
     private final JournalFrameDecoder frame = new JournalFrameDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -44,7 +44,7 @@ final class Tape implements JournalSink {
     }
 
     /** The events since the last call. */
-    List<ModelEvent> take() {
+    public List<ModelEvent> take() {
         final List<ModelEvent> taken = List.copyOf(events);
         events.clear();
         return taken;

@@ -20,9 +20,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes the commands that gateways send for traders; every method returns a fresh message. */
-abstract class TraderCommands extends CommandEnvelope {
+public abstract class TraderCommands extends CommandEnvelope {
     /** Encodes an order list from NewOrder messages. */
-    byte[] list(final ListType type, final List<byte[]> orders) {
+    public byte[] list(final ListType type, final List<byte[]> orders) {
         final NewOrderListEncoder list = next().newOrderList().listType(type);
         final NewOrderListEncoder.OrdersEncoder group = list.ordersCount(orders.size());
         final int fields = MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH;
@@ -33,7 +33,7 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    byte[] newOrder(
+    public byte[] newOrder(
             final long instrument,
             final Side side,
             final OrderType type,
@@ -56,12 +56,12 @@ abstract class TraderCommands extends CommandEnvelope {
     }
 
     /** Replaces an order by one that is given as a NewOrder. */
-    byte[] replace(final long orderId, final OrderStatus requiredStatus, final byte[] order) {
+    public byte[] replace(final long orderId, final OrderStatus requiredStatus, final byte[] order) {
         addOrder(next().replaceOrder().orderId(orderId).requiredStatus(requiredStatus), order);
         return message();
     }
 
-    static void addOrder(final ReplaceOrderEncoder replace, final byte[] order) {
+    public static void addOrder(final ReplaceOrderEncoder replace, final byte[] order) {
         final ReplaceOrderEncoder.OrdersEncoder group = replace.ordersCount(1);
         final int fields = MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH;
         replace.buffer().putBytes(replace.limit(), order, fields, order.length - fields);
@@ -69,7 +69,7 @@ abstract class TraderCommands extends CommandEnvelope {
     }
 
     /** Puts a command into a TestOrder with the same command header. */
-    static byte[] testOf(final byte[] command) {
+    public static byte[] testOf(final byte[] command) {
         final int envelope = MessageHeaderEncoder.ENCODED_LENGTH + TestOrderEncoder.BLOCK_LENGTH;
         final UnsafeBuffer test = new UnsafeBuffer(Arrays.copyOf(command, envelope + command.length));
         new TestOrderEncoder().wrapAndApplyHeader(test, 0, new MessageHeaderEncoder());
@@ -77,12 +77,12 @@ abstract class TraderCommands extends CommandEnvelope {
         return test.byteArray();
     }
 
-    byte[] cancel(final long orderId, final String clientOrderId) {
+    public byte[] cancel(final long orderId, final String clientOrderId) {
         next().cancelOrder().orderId(orderId).clientOrderId(clientOrderId);
         return message();
     }
 
-    byte[] amend(final long orderId, final String clientOrderId, final long newPrice, final long newQuantity) {
+    public byte[] amend(final long orderId, final String clientOrderId, final long newPrice, final long newQuantity) {
         next().amendOrder()
                 .orderId(orderId)
                 .clientOrderId(clientOrderId)
@@ -93,7 +93,7 @@ abstract class TraderCommands extends CommandEnvelope {
     }
 
     /** Encodes an amendment that changes the stop price of an untriggered order. */
-    byte[] amendStop(final long orderId, final long newPrice, final long newQuantity, final long newStopPrice) {
+    public byte[] amendStop(final long orderId, final long newPrice, final long newQuantity, final long newStopPrice) {
         next().amendOrder()
                 .orderId(orderId)
                 .newPrice(newPrice)
@@ -102,54 +102,54 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    byte[] massCancel(final long instrument, final Side side) {
+    public byte[] massCancel(final long instrument, final Side side) {
         next().massCancel().instrumentId(instrument).side(side);
         return message();
     }
 
-    byte[] firmMassCancel(final long instrument, final Side side) {
+    public byte[] firmMassCancel(final long instrument, final Side side) {
         next().firmMassCancel().instrumentId(instrument).side(side);
         return message();
     }
 
-    byte[] setFirmDeadManTimer(final long timeoutNs) {
+    public byte[] setFirmDeadManTimer(final long timeoutNs) {
         next().setFirmDeadManTimer().timeoutNs(timeoutNs);
         return message();
     }
 
-    byte[] openSender(final int window) {
+    public byte[] openSender(final int window) {
         next().openSender().window(window);
         return message();
     }
 
-    byte[] killSwitch(final String reason) {
+    public byte[] killSwitch(final String reason) {
         next().killSwitch().reason(reason);
         return message();
     }
 
     /** Sets the state of the connection identified by {@link #connectionId}. */
-    byte[] setConnection(final long sessionId, final long gracePeriodNs, final ConnectionState state) {
+    public byte[] setConnection(final long sessionId, final long gracePeriodNs, final ConnectionState state) {
         next().setConnection().sessionId(sessionId).gracePeriodNs(gracePeriodNs).state(state);
         return message();
     }
 
-    byte[] setDeadManTimer(final long timeoutNs) {
+    public byte[] setDeadManTimer(final long timeoutNs) {
         next().setDeadManTimer().timeoutNs(timeoutNs);
         return message();
     }
 
     /** Renames a sub-account, or creates one if the id is 0. */
-    byte[] setSubAccount(final long subAccount, final String name) {
+    public byte[] setSubAccount(final long subAccount, final String name) {
         next().setSubAccount().subAccount(subAccount).name(name);
         return message();
     }
 
-    byte[] transfer(final long from, final long to, final int asset, final long amount) {
+    public byte[] transfer(final long from, final long to, final int asset, final long amount) {
         next().transfer().fromAccount(from).toAccount(to).assetId(asset).amount(amount);
         return message();
     }
 
-    byte[] setMakerProtection(final long instrument, final long quantity, final long windowNs, final long freezeNs) {
+    public byte[] setMakerProtection(final long instrument, final long quantity, final long windowNs, final long freezeNs) {
         next().setMakerProtection()
                 .instrumentId(instrument)
                 .quantity(quantity)
@@ -159,9 +159,9 @@ abstract class TraderCommands extends CommandEnvelope {
     }
 
     /** One level of a mass quote. */
-    record Level(Side side, long price, long quantity) {}
+    public record Level(Side side, long price, long quantity) {}
 
-    byte[] massQuote(
+    public byte[] massQuote(
             final long instrument, final int flags, final SelfTradePrevention prevention, final Level... levels) {
         final MassQuoteEncoder encoder = next().massQuote();
         encoder.instrumentId(instrument).selfTradePrevention(prevention);
@@ -173,7 +173,7 @@ abstract class TraderCommands extends CommandEnvelope {
         return message();
     }
 
-    byte[] requestWithdrawal(final int asset, final long amount, final long maxFee, final String address) {
+    public byte[] requestWithdrawal(final int asset, final long amount, final long maxFee, final String address) {
         next().requestWithdrawal().assetId(asset).amount(amount).maxFee(maxFee).address(address);
         return message();
     }
