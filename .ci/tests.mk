@@ -23,7 +23,7 @@ override TEST += $(if $(filter test-slow,$(TIER)),-Dgroups=slow,-Dgroups='!slow'
 override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
 
 # These modules have a lane each. The remaining ones share the lane 'others'.
-override LONG := edge-gateway tests/system ledger-adapter tests/cluster
+override LONG := tests/api tests/system ledger-adapter tests/cluster
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
 override MODULES := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
 override OTHERS := $(subst $(space),$(comma),$(filter-out $(LONG),$(MODULES)))
@@ -40,7 +40,7 @@ quick-engine:
 	@$(TEST) $(QUICK) -pl tests/cluster,tests/system -Dtest.lane=0
 
 quick-others:
-	@$(TEST) $(QUICK) -pl edge-gateway,$(OTHERS) -Dtest.lane=1
+	@$(TEST) $(QUICK) -pl $(OTHERS) -Dtest.lane=1
 
 # The tests have the right of way: style takes what they leave idle.
 style:
@@ -64,9 +64,9 @@ tests:
 	@MAKEFLAGS= $(MAKE) --no-print-directory -f .ci/tests.mk -j2 -k TIER=$(TIER) TEST_ORDER=$(TEST_ORDER) modules
 
 # The longest lanes start first, so that all end at about the same time.
-modules: others edge-gateway tests/system ledger-adapter tests/cluster
+modules: others tests/api tests/system ledger-adapter tests/cluster
 
-edge-gateway:
+tests/api:
 	@$(TEST) -pl $@ -Dtest.lane=0
 
 others:
