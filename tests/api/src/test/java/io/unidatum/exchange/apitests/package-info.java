@@ -1,0 +1,9 @@
+/**
+ * Tests every feature through the public APIs, with one package per feature. The cluster, the gateways and the other
+ * services run inside the test's JVM, so a test can change their settings, advance their clocks and stop them.
+ *
+ * <p>Start with {@link io.unidatum.exchange.apitests.fixtures.Sandbox}. Whatever two packages need is in
+ * {@code fixtures}; the other packages do not use each other. The tests in {@code tests/system} run the distribution as
+ * separate processes instead.
+ */
+package io.unidatum.exchange.apitests;

@@ -1,0 +1,2 @@
+/** Checks that requests and a client program written for the first release still work. */
+package io.unidatum.exchange.apitests.released;

@@ -1,0 +1,2 @@
+/** Tests the Binance-compatible API, also with unmodified third-party clients. */
+package io.unidatum.exchange.apitests.spotapi;

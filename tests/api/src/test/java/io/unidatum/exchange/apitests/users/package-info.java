@@ -1,0 +1,2 @@
+/** Tests user accounts over HTTP and in a browser. {@link PeopleTest} runs all the cases. */
+package io.unidatum.exchange.apitests.users;

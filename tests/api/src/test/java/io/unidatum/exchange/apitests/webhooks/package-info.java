@@ -1,0 +1,2 @@
+/** Tests the registration and delivery of webhooks. */
+package io.unidatum.exchange.apitests.webhooks;

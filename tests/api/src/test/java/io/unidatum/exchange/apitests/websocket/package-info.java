@@ -1,0 +1,2 @@
+/** Tests the market data and the private streams of the WebSocket API. */
+package io.unidatum.exchange.apitests.websocket;
