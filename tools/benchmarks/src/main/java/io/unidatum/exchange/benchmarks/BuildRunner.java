@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +13,7 @@ import java.util.Map;
 /**
  * Runs one of this build's benchmark programs on the jars of any build, so that all builds are measured by the same
  * code. Such a program must not touch a class or member that the build lacks. The JVM links them on first use, so a
- * check of {@code EncodingVersions.LAST} suffices.
+ * check of {@code EncodingVersions.LAST} suffices. A class may have {@linkplain MovedClasses another package} there.
  *
  * @param settings the program's environment.
  */
@@ -64,9 +65,20 @@ public record BuildRunner(Distribution build, Map<String, String> settings) {
         builder.environment().putAll(settings);
         builder.environment().putAll(Distribution.SAME_JDK);
         builder.environment().put("EXCHANGE_HOME", build.home().toString());
-        builder.environment().put("CLASSPATH", location(program) + File.pathSeparator + build.classPath());
+        builder.environment().put("CLASSPATH", programs(program, cleanup) + File.pathSeparator + build.classPath());
         final String failure = program.getSimpleName() + " failed on " + build.home() + ": see above";
         return new RunningProgram(builder, failure, "  " + label, cleanup);
+    }
+
+    /** Returns the jar with the program, adapted to the build unless it is a part of it. */
+    private Path programs(final Class<?> program, final Cleanup cleanup) throws IOException {
+        final Path jar = location(program);
+        if (Files.isDirectory(jar) || jar.startsWith(build.home().toRealPath())) {
+            return jar;
+        }
+        final Path copy = cleanup.folder(new Settings(Map.of()), "bench-jar").resolve(jar.getFileName());
+        MovedClasses.adapt(jar, build.classPath(), copy);
+        return copy;
     }
 
     private static Path location(final Class<?> program) {
