@@ -22,8 +22,8 @@ override TEST := $(MVN) surefire:test --fail-at-end \
 override TEST += $(if $(filter test-slow,$(TIER)),-Dgroups=slow,-Dgroups='!slow')
 override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
 
-# These modules have a lane each. The remaining ones share the lane 'others'.
-override LONG := tests/api tests/system ledger-adapter tests/cluster
+# These modules have a lane each, except that the simulator joins tests/cluster. The rest share the lane 'others'.
+override LONG := tests/api tests/system ledger-adapter tests/cluster tools/simulator
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
 override MODULES := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
 override OTHERS := $(subst $(space),$(comma),$(filter-out $(LONG),$(MODULES)))
@@ -37,7 +37,7 @@ quick: style quick-engine quick-others
 
 # Two halves that take about the same time.
 quick-engine:
-	@$(TEST) $(QUICK) -pl tests/cluster,tests/system -Dtest.lane=0
+	@$(TEST) $(QUICK) -pl tests/cluster,tools/simulator,tests/system -Dtest.lane=0
 
 quick-others:
 	@$(TEST) $(QUICK) -pl $(OTHERS) -Dtest.lane=1
@@ -79,4 +79,4 @@ ledger-adapter:
 	@$(TEST) -pl $@ -Dtest.lane=3
 
 tests/cluster:
-	@$(TEST) -pl $@ -Dtest.lane=4
+	@$(TEST) -pl $@,tools/simulator -Dtest.lane=4
