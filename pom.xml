@@ -35,6 +35,9 @@
     <module>apps/vault</module>
     <module>ledger-adapter</module>
     <module>tests/api</module>
+    <module>libraries/command-line</module>
+    <module>apps/operator</module>
+    <module>apps/console</module>
     <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
@@ -153,6 +156,7 @@
     <reactor.version>3.8.9</reactor.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.21.0</commons-io.version>
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.15</mina.version>
     <micrometer.version>1.17.3</micrometer.version>
@@ -361,6 +365,21 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>decoin-devnet</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>command-line</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -608,6 +627,12 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Commons CSV and the embedded PostgreSQL ask for different versions; production gets the one that is tested. -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.quickfixj</groupId>

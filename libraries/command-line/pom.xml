@@ -1,0 +1,69 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.unidatum.exchange</groupId>
+    <artifactId>exchange-parent</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>command-line</artifactId>
+  <name>command-line</name>
+  <description>What all commands share: settings, logging, the memory model and the life cycle of a process</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>cluster-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>cluster-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>edge-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>ledger-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
