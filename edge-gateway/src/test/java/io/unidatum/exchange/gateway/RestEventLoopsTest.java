@@ -3,9 +3,9 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.gateway.protocol.rest.RestVerticle;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.testing.TestCertificate;
 import java.io.IOException;
 import java.net.Socket;

@@ -3,10 +3,10 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.fixtures.chains.ScriptedNode;
+import io.unidatum.exchange.fixtures.chains.SyntheticBitcoin;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
-import io.unidatum.exchange.network.ScriptedNode;
-import io.unidatum.exchange.network.SyntheticBitcoin;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.KeyOrigin;
 import java.math.BigInteger;

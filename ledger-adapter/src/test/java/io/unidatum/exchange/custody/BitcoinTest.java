@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
-import io.unidatum.exchange.network.Btcd;
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.Btcd;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.network.Anvil;
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.Anvil;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

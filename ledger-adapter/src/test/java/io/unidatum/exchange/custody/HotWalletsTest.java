@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.ethereum.EthereumAddress;
 import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.ethereum.EthereumTransfer;

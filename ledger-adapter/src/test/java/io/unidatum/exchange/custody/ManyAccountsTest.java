@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.audit.reconciliation.NetworkReports;
 import io.unidatum.exchange.audit.reconciliation.Report;
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.fence.Terms;
-import io.unidatum.exchange.network.TestNetwork;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import java.io.IOException;
 import java.math.BigInteger;

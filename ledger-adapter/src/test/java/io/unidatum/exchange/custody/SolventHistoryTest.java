@@ -1,8 +1,8 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Seeds;
 import java.util.ArrayList;

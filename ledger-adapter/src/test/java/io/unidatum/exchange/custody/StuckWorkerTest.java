@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.testing.StallingServer;

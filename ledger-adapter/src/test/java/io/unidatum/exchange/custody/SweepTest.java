@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.RowsRead;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

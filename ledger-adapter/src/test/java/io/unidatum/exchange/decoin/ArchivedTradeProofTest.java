@@ -2,8 +2,8 @@ package io.unidatum.exchange.decoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

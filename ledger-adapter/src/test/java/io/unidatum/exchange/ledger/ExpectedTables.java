@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

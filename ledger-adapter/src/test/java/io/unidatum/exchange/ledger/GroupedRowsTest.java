@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.JournalSink;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.history.GroupedHistory;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,10 +3,11 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.node.ClusterRollback;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.fixtures.cluster.ClusterRollback;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 
 /** Creates the settings of ledger adapters under test. */

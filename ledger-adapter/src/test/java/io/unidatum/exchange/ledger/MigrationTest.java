@@ -2,6 +2,7 @@ package io.unidatum.exchange.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -9,6 +9,7 @@ import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;
 import java.math.BigDecimal;

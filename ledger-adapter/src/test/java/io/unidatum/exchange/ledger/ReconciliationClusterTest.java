@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

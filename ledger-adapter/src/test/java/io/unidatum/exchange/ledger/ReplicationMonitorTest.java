@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;

@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.SpaceState;
 import io.unidatum.exchange.sbe.event.ConsumerChangedEncoder;

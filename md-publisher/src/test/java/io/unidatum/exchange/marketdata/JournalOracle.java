@@ -2,7 +2,7 @@ package io.unidatum.exchange.marketdata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestJournal;
+import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;

@@ -1,16 +1,16 @@
 package io.unidatum.exchange.marketdata;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aeron.Aeron;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.FreePorts;
-import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestOutcome;
-import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestOutcome;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.runtime.health.HealthStatus;

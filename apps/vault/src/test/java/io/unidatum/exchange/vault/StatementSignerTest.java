@@ -3,8 +3,8 @@ package io.unidatum.exchange.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.proof.SigningRequest;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import java.io.IOException;
 import java.net.URI;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.network.file.NetworkFile;

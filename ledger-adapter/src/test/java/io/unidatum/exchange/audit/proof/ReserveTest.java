@@ -2,7 +2,7 @@ package io.unidatum.exchange.audit.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;

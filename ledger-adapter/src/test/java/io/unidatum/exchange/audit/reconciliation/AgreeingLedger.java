@@ -2,7 +2,7 @@ package io.unidatum.exchange.audit.reconciliation;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.client.BalancesPage;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.custody.WithdrawalChecks;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger.archive;
 
-import static io.unidatum.exchange.ledger.GeneratedLedger.startOf;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.startOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,8 +10,8 @@ import io.unidatum.exchange.audit.reconciliation.BalanceSource;
 import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.client.BalancesPage;
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.postgres.Sql;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandFailure;
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.order.RejectReason;

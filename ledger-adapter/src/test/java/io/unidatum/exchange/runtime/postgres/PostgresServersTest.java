@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.cluster.CutLine;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.node.CutLine;
 import io.unidatum.exchange.runtime.Daemons;
 import java.sql.Connection;
 import java.sql.SQLException;

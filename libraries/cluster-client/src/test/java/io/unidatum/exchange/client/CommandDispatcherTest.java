@@ -7,7 +7,7 @@ import static io.unidatum.exchange.protocol.EncodingVersions.CAPACITY;
 import static io.unidatum.exchange.protocol.EncodingVersions.GROUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;

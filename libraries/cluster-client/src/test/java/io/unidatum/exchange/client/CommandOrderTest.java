@@ -7,7 +7,7 @@ import static io.unidatum.exchange.client.ConnectedDispatcher.cancel;
 import static io.unidatum.exchange.client.ConnectedDispatcher.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;

@@ -1,17 +1,17 @@
 package io.unidatum.exchange.client;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
-import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.node.ExchangeNodeContext;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;

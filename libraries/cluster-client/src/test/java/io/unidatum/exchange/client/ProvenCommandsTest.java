@@ -3,8 +3,8 @@ package io.unidatum.exchange.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

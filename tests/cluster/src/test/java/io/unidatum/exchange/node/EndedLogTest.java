@@ -5,6 +5,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.status.StreamCounter;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.testing.Slow;
 import java.util.HashSet;

@@ -1,11 +1,14 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
-import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
-import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.sbe.common.Side;

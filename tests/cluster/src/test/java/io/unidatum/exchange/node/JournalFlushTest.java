@@ -3,6 +3,8 @@ package io.unidatum.exchange.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.client.ClusterException;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;

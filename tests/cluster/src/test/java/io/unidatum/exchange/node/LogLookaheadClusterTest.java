@@ -1,9 +1,12 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.sbe.common.Side;
 import org.junit.jupiter.api.Test;

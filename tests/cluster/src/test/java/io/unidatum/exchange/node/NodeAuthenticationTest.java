@@ -1,12 +1,15 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
-import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.security.AuthenticationException;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;

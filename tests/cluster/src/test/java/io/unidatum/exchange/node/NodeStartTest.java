@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.runtime.health.HealthStatus;

@@ -1,11 +1,14 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
-import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.archive.checksum.Checksum;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.archive.FrameChecksum;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;

@@ -3,6 +3,9 @@ package io.unidatum.exchange.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ElectionState;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;

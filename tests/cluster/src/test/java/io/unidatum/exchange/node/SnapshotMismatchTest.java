@@ -1,9 +1,10 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.snapshot.SnapshotFacts;
 import io.unidatum.exchange.runtime.StatusServer;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;

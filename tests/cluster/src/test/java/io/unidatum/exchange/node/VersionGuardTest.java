@@ -1,8 +1,11 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Optional;

@@ -2,7 +2,11 @@ package io.unidatum.exchange.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.network.SyntheticChain.Content;
+import io.unidatum.exchange.fixtures.chains.ScriptedNode;
+import io.unidatum.exchange.fixtures.chains.SyntheticBitcoin;
+import io.unidatum.exchange.fixtures.chains.SyntheticChain;
+import io.unidatum.exchange.fixtures.chains.SyntheticChain.Content;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.testing.Slow;
 import java.net.URI;

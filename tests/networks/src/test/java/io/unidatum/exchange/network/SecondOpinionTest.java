@@ -3,6 +3,7 @@ package io.unidatum.exchange.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinAddress;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.gateway.ApiDescription;
+import io.unidatum.exchange.fixtures.web.ApiDescription;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -10,7 +10,7 @@ import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.exchange.Trader;
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.network.proof.Statement;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.testing.Needs;

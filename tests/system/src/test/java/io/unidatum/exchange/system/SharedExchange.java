@@ -1,7 +1,7 @@
 package io.unidatum.exchange.system;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.node.TestFolders;
+import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

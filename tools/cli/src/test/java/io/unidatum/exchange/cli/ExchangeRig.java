@@ -1,12 +1,12 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.IOException;
 import java.io.PrintWriter;

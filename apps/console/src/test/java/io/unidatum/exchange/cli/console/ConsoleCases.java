@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.awaitility.Awaitility;

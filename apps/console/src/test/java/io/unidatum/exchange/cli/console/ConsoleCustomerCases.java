@@ -1,12 +1,12 @@
 package io.unidatum.exchange.cli.console;
 
 import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
-import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
-import static io.unidatum.exchange.node.TestCommands.limitOrder;
-import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.fixtures.cluster.TestCommands.limitOrder;
+import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;

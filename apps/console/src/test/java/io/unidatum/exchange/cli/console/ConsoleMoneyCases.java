@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
-import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
-import static io.unidatum.exchange.node.TestCommands.requestWithdrawal;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;

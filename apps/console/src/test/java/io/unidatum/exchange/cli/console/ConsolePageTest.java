@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.unidatum.exchange.gateway.core.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.BusyLedger;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
-import io.unidatum.exchange.ledger.BusyLedger;
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.RowsRead;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.core.alias;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
-import io.unidatum.exchange.ledger.TestPostgres;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

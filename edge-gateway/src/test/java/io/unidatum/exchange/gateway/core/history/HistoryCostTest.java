@@ -1,20 +1,20 @@
 package io.unidatum.exchange.gateway.core.history;
 
-import static io.unidatum.exchange.ledger.GeneratedLedger.AVOIDED_MARKET;
-import static io.unidatum.exchange.ledger.GeneratedLedger.BUSY_ACCOUNT;
-import static io.unidatum.exchange.ledger.GeneratedLedger.QUIET_MARKET;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.AVOIDED_MARKET;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.BUSY_ACCOUNT;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.QUIET_MARKET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.BusyLedger;
+import io.unidatum.exchange.fixtures.postgres.CompactLedger;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.ledger.BusyLedger;
-import io.unidatum.exchange.ledger.CompactLedger;
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.RowsRead;
-import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;

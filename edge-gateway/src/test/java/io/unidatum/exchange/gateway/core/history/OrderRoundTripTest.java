@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
@@ -12,7 +13,6 @@ import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.ledger.OrderCopy;
-import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpec;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.core.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.BusyLedger;
-import io.unidatum.exchange.ledger.RowsRead;
+import io.unidatum.exchange.fixtures.postgres.BusyLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;

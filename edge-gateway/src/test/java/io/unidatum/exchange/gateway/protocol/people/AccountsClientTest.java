@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.protocol.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.cluster.CutLine;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.node.CutLine;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.unidatum.exchange.client.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;

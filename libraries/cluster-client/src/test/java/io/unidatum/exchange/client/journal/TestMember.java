@@ -12,7 +12,7 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.unidatum.exchange.node.TestFolders;
+import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SpendingLimit;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Role;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.apitests.fixtures.RawBinaryClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
-import io.unidatum.exchange.node.CutLine;
+import io.unidatum.exchange.fixtures.cluster.CutLine;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;

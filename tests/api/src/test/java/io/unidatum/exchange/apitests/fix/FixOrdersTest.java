@@ -8,7 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.FixTrader;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
-import io.unidatum.exchange.gateway.ApiDescription;
+import io.unidatum.exchange.fixtures.web.ApiDescription;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.settings.TlsFiles;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.gateway.ApiDescription;
+import io.unidatum.exchange.fixtures.web.ApiDescription;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;

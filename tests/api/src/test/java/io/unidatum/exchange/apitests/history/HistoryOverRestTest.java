@@ -9,7 +9,7 @@ import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RandomTrading;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
-import io.unidatum.exchange.gateway.ApiDescription;
+import io.unidatum.exchange.fixtures.web.ApiDescription;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Slow;
 import java.math.BigDecimal;

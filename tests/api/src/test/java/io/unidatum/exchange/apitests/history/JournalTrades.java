@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderContext;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import java.math.BigDecimal;

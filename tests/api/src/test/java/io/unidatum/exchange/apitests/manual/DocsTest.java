@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.apitests.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.RawBinaryClient;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;

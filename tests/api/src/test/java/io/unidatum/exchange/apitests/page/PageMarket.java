@@ -1,11 +1,11 @@
 package io.unidatum.exchange.apitests.page;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A new market on the exchange of {@link PageCases}, which gives one test full control of prices and positions. */

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
-import io.unidatum.exchange.node.FreePorts;
-import io.unidatum.exchange.node.TestCommands;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static io.unidatum.exchange.apitests.page.PageMarket.TAKER;
 import static io.unidatum.exchange.apitests.page.PageMarket.TRADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.node.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

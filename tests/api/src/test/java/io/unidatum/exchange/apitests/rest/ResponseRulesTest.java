@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
-import io.unidatum.exchange.gateway.ApiDescription;
+import io.unidatum.exchange.fixtures.web.ApiDescription;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

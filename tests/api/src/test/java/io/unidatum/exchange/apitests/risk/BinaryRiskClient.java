@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.BinaryTrader;
 import io.unidatum.exchange.apitests.fixtures.RawBinaryClient;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.apitests.risk;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -3,7 +3,7 @@ package io.unidatum.exchange.apitests.users;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import org.junit.jupiter.api.AfterEach;
 
 /** Steps that the browser tests of user accounts share. */

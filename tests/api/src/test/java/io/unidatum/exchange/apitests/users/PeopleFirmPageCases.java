@@ -1,9 +1,9 @@
 package io.unidatum.exchange.apitests.users;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;

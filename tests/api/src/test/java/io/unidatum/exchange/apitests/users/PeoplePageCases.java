@@ -2,9 +2,9 @@ package io.unidatum.exchange.apitests.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.Browser;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.sql.Connection;

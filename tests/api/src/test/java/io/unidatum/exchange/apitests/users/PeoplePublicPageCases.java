@@ -1,9 +1,9 @@
 package io.unidatum.exchange.apitests.users;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.apitests.users;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
-import io.unidatum.exchange.gateway.Browser;
+import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.security.InvalidKeyException;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.apitests.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.apitests.users;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

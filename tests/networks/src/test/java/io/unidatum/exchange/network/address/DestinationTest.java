@@ -2,8 +2,8 @@ package io.unidatum.exchange.network.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.file.NetworkFile;
 import java.net.URI;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.network.bitcoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.network.TestNetwork;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HexFormat;

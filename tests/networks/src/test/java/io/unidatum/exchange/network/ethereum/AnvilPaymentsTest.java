@@ -1,7 +1,7 @@
 package io.unidatum.exchange.network.ethereum;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.network.Anvil;
+import io.unidatum.exchange.fixtures.chains.Anvil;
 import java.io.IOException;
 
 class AnvilPaymentsTest extends PaymentsTest {

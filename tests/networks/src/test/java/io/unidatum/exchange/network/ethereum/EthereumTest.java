@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.network.Anvil;
+import io.unidatum.exchange.fixtures.chains.Anvil;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.Block;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.Network;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import java.io.IOException;

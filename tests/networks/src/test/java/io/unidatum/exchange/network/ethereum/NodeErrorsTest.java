@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.fixtures.chains.ScriptedNode;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.Broadcast;
 import io.unidatum.exchange.network.Broadcast.Outcome;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.ReplyClass;
-import io.unidatum.exchange.network.ScriptedNode;
-import io.unidatum.exchange.network.TestNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

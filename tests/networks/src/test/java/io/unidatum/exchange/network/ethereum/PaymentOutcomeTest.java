@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
-import io.unidatum.exchange.network.Anvil;
+import io.unidatum.exchange.fixtures.chains.Anvil;
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.Payment;
-import io.unidatum.exchange.network.TestNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

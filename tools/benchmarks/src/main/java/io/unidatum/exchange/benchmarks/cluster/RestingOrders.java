@@ -4,7 +4,7 @@ import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.node.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;

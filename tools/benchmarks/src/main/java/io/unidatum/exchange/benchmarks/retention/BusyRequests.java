@@ -1,9 +1,11 @@
 package io.unidatum.exchange.benchmarks.retention;
 
-import static io.unidatum.exchange.ledger.GeneratedLedger.AVOIDED_MARKET;
-import static io.unidatum.exchange.ledger.GeneratedLedger.BUSY_ACCOUNT;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.AVOIDED_MARKET;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.BUSY_ACCOUNT;
 
 import io.unidatum.exchange.benchmarks.retention.Measurements.Kind;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
 import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.History;
@@ -13,8 +15,6 @@ import io.unidatum.exchange.gateway.core.history.Stored;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.RowsRead;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.retention;
 import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.benchmarks.retention.Measurements.Kind;
-import io.unidatum.exchange.ledger.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.nio.file.Path;

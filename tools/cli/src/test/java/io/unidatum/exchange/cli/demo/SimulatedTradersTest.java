@@ -10,7 +10,7 @@ import io.unidatum.exchange.cli.ExchangeRig;
 import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.RestRequest;
 import io.unidatum.exchange.cli.rest.RestResponse;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.simulator.cluster;
 
-import io.unidatum.exchange.node.TestFolders;
+import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import io.unidatum.exchange.simulator.world.Rewriter;
 import java.io.IOException;
 import java.io.PrintWriter;

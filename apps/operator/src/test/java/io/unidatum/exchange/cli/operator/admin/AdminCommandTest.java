@@ -3,9 +3,9 @@ package io.unidatum.exchange.cli.operator.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;

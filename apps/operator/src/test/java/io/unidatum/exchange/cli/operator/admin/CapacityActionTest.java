@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.node.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.ComponentHealth;

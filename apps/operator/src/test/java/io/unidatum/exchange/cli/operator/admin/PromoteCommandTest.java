@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;

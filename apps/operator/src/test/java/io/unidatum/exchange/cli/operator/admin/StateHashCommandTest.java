@@ -1,13 +1,13 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.DEC_USD;
-import static io.unidatum.exchange.node.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.TestCommands;
-import io.unidatum.exchange.node.TestSession;
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;

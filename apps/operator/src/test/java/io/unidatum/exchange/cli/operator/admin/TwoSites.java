@@ -1,14 +1,14 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import static io.unidatum.exchange.node.ExchangeTestCluster.await;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 
+import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.postgres.PostgresBinaries;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
-import io.unidatum.exchange.ledger.PostgresBinaries;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
-import io.unidatum.exchange.node.ExchangeTestCluster;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
 import io.unidatum.exchange.protocol.MemberEndpoints;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.ledger.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import java.sql.SQLException;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.embedded.RedisServer;
-import io.unidatum.exchange.node.FreePorts;
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
