@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.operator.deploy;
+package io.unidatum.exchange.system.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

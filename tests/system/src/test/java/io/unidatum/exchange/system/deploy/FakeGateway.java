@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.operator.deploy;
+package io.unidatum.exchange.system.deploy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

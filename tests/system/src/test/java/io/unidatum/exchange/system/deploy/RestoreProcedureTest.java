@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.operator.deploy;
+package io.unidatum.exchange.system.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
