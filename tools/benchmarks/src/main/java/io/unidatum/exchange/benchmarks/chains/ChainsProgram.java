@@ -5,7 +5,6 @@ import io.unidatum.exchange.benchmarks.BenchmarkPostgres;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.custody.ScannedNetwork;
 import io.unidatum.exchange.fixtures.chains.ScriptedNode;
 import io.unidatum.exchange.fixtures.chains.SyntheticChain;
 import io.unidatum.exchange.fixtures.chains.SyntheticChain.Content;

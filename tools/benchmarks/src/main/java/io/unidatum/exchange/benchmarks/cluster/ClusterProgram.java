@@ -6,7 +6,6 @@ import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.engine.OrderCycle;
-import io.unidatum.exchange.node.BenchmarkNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.engine.OrderCycle;
-import io.unidatum.exchange.node.BenchmarkNode;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

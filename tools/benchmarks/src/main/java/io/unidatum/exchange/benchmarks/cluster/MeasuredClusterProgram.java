@@ -7,7 +7,6 @@ import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.engine.OrderCycle;
-import io.unidatum.exchange.node.BenchmarkNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;

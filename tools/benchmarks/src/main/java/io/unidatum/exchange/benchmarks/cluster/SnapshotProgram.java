@@ -6,7 +6,6 @@ import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.node.BenchmarkNode;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import java.io.IOException;
 import java.nio.file.Path;

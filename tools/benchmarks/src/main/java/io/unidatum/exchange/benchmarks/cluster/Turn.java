@@ -11,7 +11,6 @@ import io.unidatum.exchange.benchmarks.engine.Replay;
 import io.unidatum.exchange.benchmarks.engine.Traffic;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.node.BenchmarkNode;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import java.io.IOException;
 import java.nio.file.Path;

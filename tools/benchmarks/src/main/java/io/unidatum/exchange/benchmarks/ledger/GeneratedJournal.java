@@ -2,7 +2,6 @@ package io.unidatum.exchange.benchmarks.ledger;
 
 import io.unidatum.exchange.benchmarks.engine.JournalVenue;
 import io.unidatum.exchange.benchmarks.engine.Traffic;
-import io.unidatum.exchange.ledger.FrameStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;

@@ -4,7 +4,6 @@ import io.unidatum.exchange.benchmarks.BenchmarkPostgres;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
-import io.unidatum.exchange.ledger.StepTimes;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;

@@ -9,7 +9,6 @@ import io.unidatum.exchange.benchmarks.engine.OrderCycle;
 import io.unidatum.exchange.benchmarks.engine.Traffic;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.node.BenchmarkNode;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
-package io.unidatum.exchange.ledger;
+package io.unidatum.exchange.benchmarks.ledger;
 
+import io.unidatum.exchange.ledger.WriteStep;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

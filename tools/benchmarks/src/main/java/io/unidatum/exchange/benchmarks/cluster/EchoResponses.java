@@ -1,4 +1,4 @@
-package io.unidatum.exchange.node;
+package io.unidatum.exchange.benchmarks.cluster;
 
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.ShortOutcome;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.ledger;
+package io.unidatum.exchange.benchmarks.ledger;
 
 import io.unidatum.exchange.client.journal.FrameReader;
 import io.unidatum.exchange.client.journal.JournalHandler;

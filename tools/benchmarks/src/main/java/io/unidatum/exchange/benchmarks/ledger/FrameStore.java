@@ -1,10 +1,13 @@
-package io.unidatum.exchange.ledger;
+package io.unidatum.exchange.benchmarks.ledger;
 
 import io.unidatum.exchange.client.journal.FrameReader;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.engine.JournalSink;
+import io.unidatum.exchange.ledger.JournalSource;
+import io.unidatum.exchange.ledger.LedgerAdapter;
+import io.unidatum.exchange.ledger.LedgerContext;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,7 +1,9 @@
-package io.unidatum.exchange.node;
+package io.unidatum.exchange.benchmarks.cluster;
 
 import io.aeron.cluster.service.ClusteredService;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.node.ExchangeNode;
+import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.node;
+package io.unidatum.exchange.benchmarks.cluster;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
