@@ -50,13 +50,13 @@ public final class AccessPolicy {
     /** Whether the command must be signed. Replaying it is harmless: its request id is kept until validUntil. */
     private boolean needsProof(final Command command) {
         return senders != SenderCheck.NONE
-                && state.knowsVersion4()
+                && state.hasSignedCommands()
                 && CommandProof.isNeeded(command.templateId(), command.account());
     }
 
     private boolean requestsRememberedOutcome(final Command command) {
         return command.validUntil() == ValidUntil.REPLAY_ONLY
-                && state.knowsVersion9()
+                && state.answersReplayOnlyRequests()
                 && command.identity() == CommandIdentity.REQUEST_ID
                 && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
     }

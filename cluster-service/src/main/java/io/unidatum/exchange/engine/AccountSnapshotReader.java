@@ -160,7 +160,7 @@ final class AccountSnapshotReader {
                 request.account(),
                 request.commandTemplateId(),
                 outcome);
-        if (state.knowsVersion10() && request.reserveFirm() != 0) {
+        if (state.hasRequestReserve() && request.reserveFirm() != 0) {
             state.requests.chargeToReserve(record, request.reserveFirm());
         }
     }

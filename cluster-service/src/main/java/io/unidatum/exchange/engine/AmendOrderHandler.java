@@ -55,7 +55,7 @@ public final class AmendOrderHandler implements CommandHandler {
         if (order == null || awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (order.isTied() && !isMove(order) || newStopPrice != 0 && !state.knowsVersion2()) {
+        if (order.isTied() && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {
             return RejectReason.UNSUPPORTED;
         }
         if (state.retention.isOrderEntrySuspended() && !isReductionInPlace(order)) {
@@ -77,7 +77,7 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     private boolean isMove(final EngineOrder order) {
-        return state.knowsVersion9()
+        return state.allowsMovingTiedOrders()
                 && OrderListRules.mayMove(order)
                 && (newQuantity == 0 || newQuantity == order.quantity());
     }
@@ -165,7 +165,7 @@ public final class AmendOrderHandler implements CommandHandler {
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (state.knowsVersion6()
+        if (state.enforcesMinimumSize()
                 && !order.isMarket()
                 && !order.isTied()
                 && order.instrument.isTooSmall(ticks, newLots(order))) {
@@ -220,7 +220,7 @@ public final class AmendOrderHandler implements CommandHandler {
         if (order.linked != null) {
             order.linked.chargeTo(budget);
         }
-        if (!inPlace && state.hasGroups() && state.connections.get(account, command.connectionId()) != null) {
+        if (!inPlace && state.movesOrdersToLatestConnection() && state.connections.get(account, command.connectionId()) != null) {
             takeOver(order, command.connectionId());
             if (order.linked != null) {
                 takeOver(order.linked, command.connectionId());

@@ -28,7 +28,7 @@ public final class AuctionEntrants {
     /** Puts the remaining triggered orders into a book that is about to be uncrossed. */
     void enter(final Instrument instrument) {
         ids.clear();
-        if (!state.knowsVersion9()) {
+        if (!state.admitsTriggeredOrdersToAuctions()) {
             return;
         }
         execution.exits().catchUp(unused);
@@ -50,7 +50,7 @@ public final class AuctionEntrants {
 
     /** Removes unfilled entrants from the book after the auction, unless they can rest. */
     void leave(final Instrument instrument) {
-        if (state.hasGroups()) {
+        if (state.showsTriggeredOrdersInAuctions()) {
             // The entrants may have come with any earlier command, or with a snapshot.
             ids.clear();
             instrument.forEachResting(leaverCollector);

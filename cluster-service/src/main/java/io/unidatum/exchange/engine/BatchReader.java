@@ -92,7 +92,7 @@ public final class BatchReader {
         return length() > 0
                 && probe.read(buffer, offset, length(), 0)
                 && CommandRules.mayBeInBatch(probe.templateId())
-                && (probe.templateId() != MassQuoteDecoder.TEMPLATE_ID || state.hasGroups())
+                && (probe.templateId() != MassQuoteDecoder.TEMPLATE_ID || state.allowsQuotesInBatches())
                 && router.isWellFormed(probe);
     }
 }

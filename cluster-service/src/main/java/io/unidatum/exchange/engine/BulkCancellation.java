@@ -75,7 +75,7 @@ public final class BulkCancellation {
     }
 
     private boolean needsPurge(final int orders) {
-        return orders > purges.threshold && state.hasGroups();
+        return orders > purges.threshold && state.cancelsInSlices();
     }
 
     private static void cover(final Purge purge, final OrderSides sides, final OrderSelection selection) {

@@ -81,7 +81,7 @@ public final class CapacityRules {
 
     private RejectReason checkReserve(
             final Resource resource, final long after, final Account account, final int more) {
-        if (!state.knowsVersion10()) {
+        if (!state.hasCapacityLimits()) {
             return hadFixedLimit(resource) && after > resource.maximum() ? RejectReason.OVERLOADED : RejectReason.NONE;
         }
         final boolean fits = after <= limits.get(resource)
@@ -135,7 +135,7 @@ public final class CapacityRules {
         final WithdrawalDays days = state.withdrawals.days;
         // Allow at least one daily total per balance, so that all balances can be withdrawn on the same day.
         final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());
-        if (state.knowsVersion10()
+        if (state.hasCapacityLimits()
                 && days.amount(account, asset, state.time) == 0
                 && days.amounts(state.time).size() >= maxTotals) {
             return RejectReason.WITHDRAWAL_CAPACITY;

@@ -46,6 +46,6 @@ final class CapacitySnapshot {
 
     static void read(final DepositStateDecoder decoder, final ExchangeState state) {
         final Hash256Decoder id = decoder.depositId();
-        state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3(), state.knowsVersion10() ? decoder.sequence() : 0);
+        state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3(), state.forgetsOldDeposits() ? decoder.sequence() : 0);
     }
 }

@@ -78,7 +78,7 @@ public final class CommandExecutor {
             // Only a gateway's group has numbered commands, and its role was checked once for all of them.
             return access.checkValidity(command);
         }
-        if (state.knowsVersion4()) {
+        if (state.hasSignedCommands()) {
             command.stripProof();
         }
         if (!router.isWellFormed(command)) {
@@ -125,7 +125,7 @@ public final class CommandExecutor {
         framer.begin(command.now(), state.encodingVersion);
         final RejectReason reason = router.handle(command, outcome);
         final long lastOfHandler = framer.lastOfCommand();
-        if (state.knowsVersion6()) {
+        if (state.reportsImmediateTriggers()) {
             cascade.run(outcome);
         } else {
             cascade.run();

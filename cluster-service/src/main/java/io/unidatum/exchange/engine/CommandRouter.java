@@ -231,7 +231,7 @@ public final class CommandRouter {
             return masterOf(command) != command.account();
         }
         if (role == Role.OPERATOR && command.templateId() == CancelOrderDecoder.TEMPLATE_ID) {
-            return state.knowsVersion9();
+            return state.allowsOperatorCancels();
         }
         return mayBeSentBy(command.templateId(), role)
                 && (role != Role.ACCOUNTS || masterOf(command) >= ReservedAccounts.FIRST_PERSON);
@@ -268,7 +268,7 @@ public final class CommandRouter {
      * Nothing would ever cancel them.
      */
     private boolean wouldOutliveConnection(final Command command) {
-        if (!state.hasGroups()
+        if (!state.refusesOrdersOfEndedConnections()
                 || !CommandRules.isOrder(command.templateId())
                 || command.templateId() == AmendOrderDecoder.TEMPLATE_ID
                 || command.reducesRisk()) {
@@ -288,13 +288,13 @@ public final class CommandRouter {
             final MessageDecoderFlyweight kind, final int version, final int roles, final CommandHandler handler) {
         final int length = minimumBlockLength(kind);
         routes[kind.sbeTemplateId()] = version == 2
-                ? new Route(fromVersion2(handler), length, roles, JournalFramer.FIRST_ENCODING_VERSION)
+                ? new Route(asTradingControl(handler), length, roles, JournalFramer.FIRST_ENCODING_VERSION)
                 : new Route(handler, length, roles, version);
     }
 
-    private CommandHandler fromVersion2(final CommandHandler handler) {
+    private CommandHandler asTradingControl(final CommandHandler handler) {
         return (command, outcome) ->
-                state.knowsVersion2() ? handler.onCommand(command, outcome) : RejectReason.UNSUPPORTED;
+                state.hasTradingControls() ? handler.onCommand(command, outcome) : RejectReason.UNSUPPORTED;
     }
 
     /** Returns the block length without the optional fields that later schema versions added. */

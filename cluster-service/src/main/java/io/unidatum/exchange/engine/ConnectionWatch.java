@@ -81,7 +81,7 @@ public final class ConnectionWatch {
      * the gateway time to reconnect and resume them, even if their own grace period is shorter or zero.
      */
     public void onSessionClosed(final long clusterSessionId, final long now) {
-        final long graceNs = state.knowsVersion4() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
+        final long graceNs = state.hasGatewayGracePeriod() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
         for (final Connection connection : state.connections.ofSession(clusterSessionId)) {
             if (!connection.isLost()) {
                 lose(connection, Math.max(connection.gracePeriodNs, graceNs), now);

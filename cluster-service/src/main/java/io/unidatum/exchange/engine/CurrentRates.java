@@ -35,6 +35,6 @@ public final class CurrentRates {
     }
 
     private boolean isRepriced(final EngineOrder order, final long lots) {
-        return lots > order.leaves() && state.knowsVersion9();
+        return lots > order.leaves() && state.repricesEnlargedOrders();
     }
 }

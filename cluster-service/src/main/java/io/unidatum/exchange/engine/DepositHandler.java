@@ -45,7 +45,7 @@ public final class DepositHandler implements CommandHandler {
         if (state.deposits.contains(id.w0(), id.w1(), id.w2(), id.w3())) {
             return RejectReason.DUPLICATE_DEPOSIT;
         }
-        if (!state.knowsVersion10() && state.deposits.size() >= Resource.DEPOSIT_IDS.maximum()) {
+        if (!state.forgetsOldDeposits() && state.deposits.size() >= Resource.DEPOSIT_IDS.maximum()) {
             return RejectReason.OVERLOADED;
         }
         final long checkedSequence = checkedSequence(command);
@@ -56,7 +56,7 @@ public final class DepositHandler implements CommandHandler {
             return RejectReason.BALANCE_OVERFLOW;
         }
         state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3(), framer.lastSequence() + 1);
-        if (state.knowsVersion10()) {
+        if (state.forgetsOldDeposits()) {
             state.deposits.trim(state.capacity.limits().depositIds(), checkedSequence);
         }
         asset.supply += amount;

@@ -166,7 +166,7 @@ public final class ExchangeStateMachine {
         if (!state.initialised) {
             return reject(RejectReason.NOT_INITIALISED);
         }
-        if (!state.knowsVersion3()) {
+        if (!state.hasBalancesQuery()) {
             return reject(RejectReason.UNSUPPORTED);
         }
         if (state.principals.roleOf(command.principal()) == null) {
@@ -203,7 +203,7 @@ public final class ExchangeStateMachine {
         if (!batch.read(command)) {
             return reject(RejectReason.MALFORMED);
         }
-        if (state.initialised && !state.knowsVersion2()) {
+        if (state.initialised && !state.hasBatches()) {
             return reject(RejectReason.UNSUPPORTED);
         }
         int responseLength = 0;
@@ -259,7 +259,7 @@ public final class ExchangeStateMachine {
      * this before {@link #onNewTerm}. Never throws.
      */
     public void onRestored(final long timestampNs) {
-        if (!state.knowsVersion9()) {
+        if (!state.skipsSequencesOnRestore()) {
             return;
         }
         final long now = Math.max(state.time, timestampNs);

@@ -24,7 +24,7 @@ public final class FeeHandlers {
     }
 
     static boolean areValid(final ExchangeState state, final int makerRate, final int takerRate) {
-        return makerRate >= (state.knowsVersion8() ? -EngineLimits.MAX_FEE_RATE : 0)
+        return makerRate >= (state.allowsRebates() ? -EngineLimits.MAX_FEE_RATE : 0)
                 && takerRate >= 0
                 && Math.max(makerRate, takerRate) <= EngineLimits.MAX_FEE_RATE;
     }

@@ -40,7 +40,7 @@ public final class FirmHandlers {
         }
         final FixedText name =
                 new FixedText().read(naming.buffer(), naming.offset() + SetSubAccountDecoder.nameEncodingOffset());
-        if (name.isEmpty() || !(state.knowsVersion9() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
+        if (name.isEmpty() || !(state.allowsNamesInAnyScript() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
             return RejectReason.INVALID_NAME;
         }
         if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {
@@ -83,7 +83,7 @@ public final class FirmHandlers {
             return RejectReason.INVALID_AMOUNT;
         }
         // Funds in a blocked account could not be moved out again.
-        if (from.blocked || to.blocked && state.knowsVersion9()) {
+        if (from.blocked || to.blocked && state.refusesTransfersToBlockedAccounts()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (from.available(asset) < amount) {

@@ -76,7 +76,7 @@ public final class MarketStatus {
         }
         final boolean uncrosses = instrument.status == InstrumentStatus.AUCTION && trades(status);
         final boolean hasTraded = uncrosses && auction.uncross(instrument);
-        if (state.hasGroups() && !uncrosses && trades(status) && !trades(instrument.status)) {
+        if (state.showsTriggeredOrdersInAuctions() && !uncrosses && trades(status) && !trades(instrument.status)) {
             auction.abandon(instrument);
         }
         final long until = durationNs == 0 ? Deadlines.NEVER : state.time + durationNs;
@@ -90,7 +90,7 @@ public final class MarketStatus {
         if (hasTraded) {
             resumption.onAuctionTraded(instrument, auction.lowest(), auction.highest());
         }
-        if (trades(status) || status == InstrumentStatus.AUCTION && state.hasGroups()) {
+        if (trades(status) || status == InstrumentStatus.AUCTION && state.showsTriggeredOrdersInAuctions()) {
             resumption.onResumed(instrument);
         }
     }

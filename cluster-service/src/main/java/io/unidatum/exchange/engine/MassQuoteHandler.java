@@ -56,7 +56,7 @@ public final class MassQuoteHandler implements CommandHandler {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final int flags = decoder.flags().getRaw();
-        final int knownFlags = OrderFlag.POST_ONLY | (state.hasGroups() ? QuoteSummary.FLAGS : 0);
+        final int knownFlags = OrderFlag.POST_ONLY | (state.hasQuoteResults() ? QuoteSummary.FLAGS : 0);
         if (state.retention.isOrderEntrySuspended() && hasLevels(command) && !skipsCrossing(flags & knownFlags)) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
@@ -112,7 +112,7 @@ public final class MassQuoteHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (state.knowsVersion6() && levels.isAnyTooSmall(instrument)) {
+        if (state.enforcesMinimumSize() && levels.isAnyTooSmall(instrument)) {
             return RejectReason.ORDER_TOO_SMALL;
         }
         final AccountPosition position = positionOf(account, instrument);

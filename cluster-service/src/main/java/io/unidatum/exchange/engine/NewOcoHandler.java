@@ -118,7 +118,7 @@ public final class NewOcoHandler implements CommandHandler {
         if (reason == RejectReason.NONE && !account.isWithinRate(now)) {
             reason = RejectReason.RATE_LIMITED;
         }
-        if (reason == RejectReason.NONE && state.knowsVersion6() && isTooSmall(limitLeg, stopLeg)) {
+        if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(limitLeg, stopLeg)) {
             reason = RejectReason.ORDER_TOO_SMALL;
         }
         if (reason == RejectReason.NONE) {

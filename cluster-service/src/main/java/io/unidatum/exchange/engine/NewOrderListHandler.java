@@ -216,7 +216,7 @@ public final class NewOrderListHandler implements CommandHandler {
             }
             if (i == 0 || !isPaidByEntry()) {
                 acceptance.charge(orders[i], command);
-            } else if (state.knowsVersion9()) {
+            } else if (state.recordsExemptKeys()) {
                 orders[i].list.exemptKey = command.actor();
             }
         }

@@ -41,8 +41,8 @@ public final class NewOrderRules {
     static int knownFlags(final ExchangeState state) {
         return OrderFlag.POST_ONLY
                 | OrderFlag.REDUCE_ONLY
-                | (state.knowsVersion7() ? OrderFlag.REJECT_IF_TRIGGERED : 0)
-                | (state.knowsVersion9() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0);
+                | (state.hasRejectIfTriggered() ? OrderFlag.REJECT_IF_TRIGGERED : 0)
+                | (state.hasPersistenceFlags() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0);
     }
 
     /** Whether every enum field and flag has a known value. */

@@ -48,7 +48,7 @@ public final class OrderAcceptance {
     /** Gives a quote that a mass quote keeps the spending limit and the connection that a new one would get. */
     void takeOver(final EngineOrder quote, final Command command) {
         charge(quote, command);
-        if (state.hasGroups()) {
+        if (state.movesOrdersToLatestConnection()) {
             state.connections.assign(quote, command.connectionId());
         }
     }

@@ -104,7 +104,7 @@ final class OrderDraft {
         if (reason == RejectReason.NONE && !account.isWithinRate(command.now()) && !command.isTest()) {
             reason = RejectReason.RATE_LIMITED;
         }
-        if (reason == RejectReason.NONE && state.knowsVersion6() && isTooSmall(order, order.price())) {
+        if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(order, order.price())) {
             reason = RejectReason.ORDER_TOO_SMALL;
         }
         if (reason == RejectReason.NONE) {
@@ -130,10 +130,10 @@ final class OrderDraft {
         if (state.openOrders.get(order.account, clientOrderId) != null) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        if (state.knowsVersion9() && order.wouldTriggerAt(order.stopTicks, immediateTicks(entry))) {
+        if (state.checksExitsAgainstEntryPrice() && order.wouldTriggerAt(order.stopTicks, immediateTicks(entry))) {
             return RejectReason.WOULD_TRIGGER;
         }
-        if (state.knowsVersion9() && OrderTypes.stopsLoss(order.type())) {
+        if (state.hasStopLossPrevention() && OrderTypes.stopsLoss(order.type())) {
             order.prevention(SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         }
         if (order.isMarket()) {
@@ -159,7 +159,7 @@ final class OrderDraft {
         if (!NewOrderRules.areEnumsKnown(decoder, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        return NewOrderRules.isPlain(decoder) || state.knowsVersion2() && NewOrderRules.isSupported(decoder)
+        return NewOrderRules.isPlain(decoder) || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder)
                 ? RejectReason.NONE
                 : RejectReason.UNSUPPORTED;
     }
@@ -231,7 +231,7 @@ final class OrderDraft {
                 return RejectReason.NO_LIQUIDITY;
             }
             from = best.price();
-            if (state.knowsVersion6() && isTooSmall(order, from)) {
+            if (state.enforcesMinimumSize() && isTooSmall(order, from)) {
                 return RejectReason.ORDER_TOO_SMALL;
             }
         } else if (order.type() == OrderType.TRAILING_STOP) {

@@ -159,7 +159,7 @@ public final class OrderExecution implements MarketResumption {
                 && order.list != null
                 && order.list.exit != null
                 && order.leaves() != order.quantityLots;
-        if (state.knowsVersion9() && order.isConditional() && !hasWokenExits) {
+        if (state.hasLastingStops() && order.isConditional() && !hasWokenExits) {
             instrument.triggers.addInterrupted(order);
             state.openQuantities.recount(order);
             outcome.order(order, order.openStatus());

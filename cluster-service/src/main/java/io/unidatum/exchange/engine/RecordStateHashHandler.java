@@ -24,7 +24,7 @@ public final class RecordStateHashHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        if (state.knowsVersion10() && itemCount() > EngineLimits.MAX_HASHED_ITEMS) {
+        if (state.hashesSummaryOfLargeState() && itemCount() > EngineLimits.MAX_HASHED_ITEMS) {
             final SnapshotOutput output = new SnapshotOutput(DISCARD, snapshotWriter.version());
             snapshotWriter.writeSummary(output);
             events.stateHashRecorded(output.hash(), StateHashes.SUMMARY);

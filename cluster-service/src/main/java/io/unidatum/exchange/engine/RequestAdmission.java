@@ -30,7 +30,7 @@ final class RequestAdmission {
 
     Verdict admit(final Command command) {
         final RequestStore requests = state.requests;
-        if (!state.knowsVersion10()) {
+        if (!state.hasRequestReserve()) {
             return requests.isFull() ? Verdict.REFUSE : Verdict.REMEMBER;
         }
         final long excess = requests.size() - requests.reserveUsed() - state.capacity.unreserved(Resource.REQUESTS);

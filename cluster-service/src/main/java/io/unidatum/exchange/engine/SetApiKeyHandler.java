@@ -34,7 +34,7 @@ public final class SetApiKeyHandler implements CommandHandler {
         if ((permissions & ~Permissions.KNOWN) != 0 || enabled != BooleanType.TRUE && enabled != BooleanType.FALSE) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        if ((permissions & Permissions.WITHDRAW) != 0 && !state.knowsVersion3()) {
+        if ((permissions & Permissions.WITHDRAW) != 0 && !state.hasWithdrawals()) {
             return RejectReason.UNSUPPORTED;
         }
         final boolean hasTerms = command.blockLength() >= SetApiKeyDecoder.BLOCK_LENGTH;
@@ -45,7 +45,7 @@ public final class SetApiKeyHandler implements CommandHandler {
         if (expireTime < 0 || !networks.isPrintable()) {
             return RejectReason.MALFORMED;
         }
-        if ((expireTime != 0 || !networks.isEmpty()) && !state.knowsVersion5()) {
+        if ((expireTime != 0 || !networks.isEmpty()) && !state.hasApiKeyTerms()) {
             return RejectReason.UNSUPPORTED;
         }
         final ApiKeys.ApiKey before = state.apiKeys.get(decoder.apiKeyId());

@@ -31,10 +31,10 @@ public final class SetEncodingVersionHandler implements CommandHandler {
                 || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
-        if (!state.knowsVersion10() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
+        if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
             state.deposits.resequence(framer.lastSequence() + 1);
         }
-        if (!state.hasGroups() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
+        if (!state.hasPublicOrderIds() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
             state.instruments.sorted().forEach(this::upgradeBook);
         }
         state.encodingVersion = decoder.encodingVersion();

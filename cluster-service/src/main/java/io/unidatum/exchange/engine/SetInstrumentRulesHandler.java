@@ -17,7 +17,7 @@ public final class SetInstrumentRulesHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        if (!state.knowsVersion2()) {
+        if (!state.hasInstrumentRules()) {
             return RejectReason.UNSUPPORTED;
         }
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());

@@ -34,7 +34,7 @@ public final class SetInstrumentStatusHandler implements CommandHandler {
         final boolean isOfVersion1 = status == InstrumentStatus.OPEN || status == InstrumentStatus.HALTED;
         final long duration =
                 decoder.durationNs() == SetInstrumentStatusDecoder.durationNsNullValue() ? 0 : decoder.durationNs();
-        if (!state.knowsVersion2() && (!isOfVersion1 || duration != 0)) {
+        if (!state.hasAllMarketStatuses() && (!isOfVersion1 || duration != 0)) {
             return RejectReason.UNSUPPORTED;
         }
         reasonText.read(decoder.buffer(), decoder.offset() + SetInstrumentStatusDecoder.reasonEncodingOffset());

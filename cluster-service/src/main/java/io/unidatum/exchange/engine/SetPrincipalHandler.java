@@ -27,8 +27,8 @@ public final class SetPrincipalHandler implements CommandHandler {
         final BooleanType enabled = decoder.enabled();
         if (role == Role.SBE_UNKNOWN
                 || role == Role.NULL_VAL
-                || role == Role.NODE && !state.knowsVersion3()
-                || role == Role.ACCOUNTS && !state.knowsVersion5()
+                || role == Role.NODE && !state.hasNodeRole()
+                || role == Role.ACCOUNTS && !state.hasAccountsRole()
                 || enabled != BooleanType.TRUE && enabled != BooleanType.FALSE) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public final class SnapshotCapture {
     /** A resumable pass over one kind of item. */
     @FunctionalInterface
-    public interface Scan {
+    interface Scan {
         /** Visits the next item, or returns false if there is none. */
         boolean step();
     }

@@ -75,7 +75,7 @@ public final class SnapshotWriter {
         allAccounts.forEach(account -> accounts.balances(account, state.assets));
         final OrderSnapshotWriter orders = new OrderSnapshotWriter(output);
         final List<EngineOrder> listed =
-                state.knowsVersion7() ? ListSnapshot.orders(allAccounts, state.accountOrders) : List.of();
+                state.hasOrderLists() ? ListSnapshot.orders(allAccounts, state.accountOrders) : List.of();
         final Map<Instrument, List<EngineOrder>> pending = listed.stream()
                 .filter(order -> order.has(OrderFlag.PENDING))
                 .sorted(Comparator.comparingLong(order -> order.id))
@@ -109,19 +109,19 @@ public final class SnapshotWriter {
         if (state.hasGroups()) {
             return WITH_SENDERS;
         }
-        if (state.knowsVersion10()) {
+        if (state.hasCapacityLimits()) {
             return WITH_CAPACITY;
         }
-        if (state.knowsVersion9()) {
+        if (state.hasLastingStops()) {
             return WITH_LASTING_STOPS;
         }
-        if (state.knowsVersion8()) {
+        if (state.hasFirms()) {
             return WITH_FIRMS;
         }
-        if (state.knowsVersion7()) {
+        if (state.hasOrderLists()) {
             return WITH_LISTS_AND_LIMITS;
         }
-        return state.knowsVersion5() ? WITH_KEY_TERMS : Math.min(state.encodingVersion, WITH_KEY_TERMS - 1);
+        return state.hasApiKeyTerms() ? WITH_KEY_TERMS : Math.min(state.encodingVersion, WITH_KEY_TERMS - 1);
     }
 
     private void writeHeader(final SnapshotOutput output) {

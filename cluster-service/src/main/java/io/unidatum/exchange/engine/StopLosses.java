@@ -24,7 +24,7 @@ public final class StopLosses {
 
     public boolean isStopLoss(final EngineOrder order) {
         return order.has(OrderFlag.PERSISTENT)
-                || OrderTypes.stopsLoss(order.type()) && order.isExit() && state.knowsVersion9();
+                || OrderTypes.stopsLoss(order.type()) && order.isExit() && state.hasLastingStops();
     }
 
     /**

@@ -82,7 +82,7 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
         final EngineOrder takersStop = taker.special ? stopLosses.shrinkStopOf(taker, lots) : null;
         state.feeAccount().addAvailable(instrument.quote, makerFee + takerFee);
         instrument.traded(ticks);
-        if (state.knowsVersion2()) {
+        if (state.tracksPositions()) {
             state.positions.of(maker).position.fill(maker.isBuy(), quantity, notional);
             state.positions.of(taker).position.fill(taker.isBuy(), quantity, notional);
             state.positions.recount(maker.position);
@@ -122,7 +122,7 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
      * stays open, after which it looks like a quote. Encoding version 9 counts that fill, and its logs must replay.
      */
     private boolean wasQuote(final EngineOrder maker, final EngineOrder shrunkStop) {
-        return maker.isQuote() && (shrunkStop == null || !state.knowsVersion10());
+        return maker.isQuote() && (shrunkStop == null || !state.tellsExitsFromQuotes());
     }
 
     /** Cancels the stop leg of an OCO whose limit leg has traded, after any pending refill of the counterparty. */
@@ -184,7 +184,7 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
     /** Positions belong to accounts. Earlier versions used the firm, and their logs must replay unchanged. */
     @Override
     public long positionKey(final EngineOrder order) {
-        return state.knowsVersion10() ? order.account.id : order.owner();
+        return state.guardsPositionsByAccount() ? order.account.id : order.owner();
     }
 
     @Override

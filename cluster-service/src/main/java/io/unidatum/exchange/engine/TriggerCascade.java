@@ -86,7 +86,7 @@ public final class TriggerCascade {
     private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
-            if (instrument.status == InstrumentStatus.AUCTION && state.hasGroups() && !instrument.isPurging()) {
+            if (instrument.status == InstrumentStatus.AUCTION && state.showsTriggeredOrdersInAuctions() && !instrument.isPurging()) {
                 execution.entrants().show(instrument, outcome);
             }
             EngineOrder order = instrument.triggers.next(instrument.book);
@@ -105,7 +105,7 @@ public final class TriggerCascade {
     /** Executes an elected order from the queue, or an order that was on standby. */
     void fire(final EngineOrder order, final Outcome outcome) {
         state.barrier.preserve(order);
-        if (!order.isConditional() && order.isMarket() && state.knowsVersion9()) {
+        if (!order.isConditional() && order.isMarket() && state.remeasuresBandOfMarketExits()) {
             measureBand(order);
         }
         order.instrument.triggers.remove(order);
@@ -125,7 +125,7 @@ public final class TriggerCascade {
      * the instrument is post-only, because that status would cancel most of them. They also wait for a purge.
      */
     private boolean mayRun(final Instrument instrument) {
-        return state.knowsVersion9()
+        return state.holdsTriggeredOrdersUntilOpen()
                 ? instrument.status == InstrumentStatus.OPEN && !instrument.isPurging()
                 : OrderRules.acceptsTriggeredOrders(instrument);
     }

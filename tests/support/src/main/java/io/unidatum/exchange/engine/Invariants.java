@@ -110,7 +110,7 @@ public final class Invariants {
         assertThat(order.leaves()).as(name).isPositive();
         assertThat(order.registered).as(name).isTrue();
         final boolean mayAwaitAuction =
-                state.hasGroups() && order.isConditional() && !OrderRules.acceptsTriggeredOrders(order.instrument);
+                state.showsTriggeredOrdersInAuctions() && order.isConditional() && !OrderRules.acceptsTriggeredOrders(order.instrument);
         assertThat(order.isResting() && !order.mayRest && !mayAwaitAuction)
                 .as("%s: rests", name)
                 .isFalse();

@@ -187,7 +187,7 @@ public final class ModelledExchange {
                 || actual.reason() == RejectReason.RATE_LIMITED
                 || actual.reason() == RejectReason.OVERLOADED
                 || actual.commandTemplateId() == ReplaceOrderDecoder.TEMPLATE_ID
-                        && !engine.machine.state().knowsVersion9();
+                        && !engine.machine.state().hasAtomicReplace();
         if (!isExempt && actual.reason() != verdict) {
             throw new AssertionError("the order tested as " + verdict + ", but was " + actual.reason());
         }

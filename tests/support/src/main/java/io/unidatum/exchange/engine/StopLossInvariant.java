@@ -78,7 +78,7 @@ final class StopLossInvariant {
         }
 
         final ExchangeState state = machine.state();
-        if (state.knowsVersion9()) {
+        if (state.hasLastingStops()) {
             stops.forEach(stop -> checkCover(stop, state.openOrders.get(stop.accepted.orderId())));
         }
         stops.removeIf(stop -> state.openOrders.get(stop.accepted.orderId()) == null);
