@@ -1,7 +1,7 @@
 package io.unidatum.exchange.simulator.cluster;
 
-import io.unidatum.exchange.simulator.world.Machine;
 import io.unidatum.exchange.simulator.world.Obstacle;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,9 +97,9 @@ final class Faults {
     }
 
     private void cutOneLink(final SimulatedNode node) {
-        final List<Machine> others = new ArrayList<>(List.of(cluster.clientMachine));
+        final List<SimulatedMachine> others = new ArrayList<>(List.of(cluster.clientMachine));
         nodes.stream().filter(other -> other != node).forEach(other -> others.add(other.machine));
-        final Machine other = others.get(random.nextInt(others.size()));
+        final SimulatedMachine other = others.get(random.nextInt(others.size()));
         final long durationNs = lasting("loses its link to " + other.name, node, 12_000);
         world.network.cut(node.machine, other, durationNs);
         world.network.cut(other, node.machine, durationNs);
@@ -131,7 +131,7 @@ final class Faults {
             if (freeBytes == 0) {
                 cluster.exits.onFullDisk(node, durationNs);
             }
-            world.scheduler.after(durationNs, () -> node.machine.freeBytes = Machine.AMPLE_BYTES);
+            world.scheduler.after(durationNs, () -> node.machine.freeBytes = SimulatedMachine.AMPLE_BYTES);
         }
     }
 

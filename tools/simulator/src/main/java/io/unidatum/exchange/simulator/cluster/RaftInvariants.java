@@ -4,7 +4,7 @@ import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.NEW_LEA
 
 import io.unidatum.exchange.simulator.cluster.StoredLog.Frame;
 import io.unidatum.exchange.simulator.world.ConsensusMessage;
-import io.unidatum.exchange.simulator.world.Machine;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Map;
  */
 final class RaftInvariants {
     private final SimulatedCluster cluster;
-    private final Map<Long, Machine> leaders = new HashMap<>();
+    private final Map<Long, SimulatedMachine> leaders = new HashMap<>();
     private final Map<SimulatedNode, Frame> kept = new HashMap<>();
     private Frame committed;
     private long commitTerm;

@@ -24,7 +24,7 @@ final class Scripts {
     private static final long POLL_MS = 5;
 
     private final SimulatedCluster cluster;
-    private final Links links;
+    private final LinkFaults links;
     private final List<ConsensusMessage> delivered = new ArrayList<>();
     private final List<SimulatedNode> all;
 
@@ -40,7 +40,7 @@ final class Scripts {
 
     Scripts(final SimulatedCluster cluster) {
         this.cluster = cluster;
-        links = new Links(cluster);
+        links = new LinkFaults(cluster);
         all = cluster.nodes;
         first = cluster.leader();
         followers = cluster.except(List.of(first));

@@ -5,8 +5,8 @@ import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.NEW_LEA
 import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.REQUEST_VOTE;
 
 import io.unidatum.exchange.simulator.world.ConsensusMessage;
-import io.unidatum.exchange.simulator.world.Machine;
 import io.unidatum.exchange.simulator.world.Obstacle;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,13 +56,13 @@ final class Search {
     private final SimulatedCluster cluster;
     private final List<SimulatedNode> nodes;
     private final Random random;
-    private final Links links;
+    private final LinkFaults links;
 
     Search(final SimulatedCluster cluster) {
         this.cluster = cluster;
         nodes = cluster.nodes;
         random = cluster.random;
-        links = new Links(cluster);
+        links = new LinkFaults(cluster);
     }
 
     void run() {
@@ -214,7 +214,7 @@ final class Search {
         for (int cuts = 1 + random.nextInt(2); cuts > 0; cuts--) {
             final List<SimulatedNode> victims =
                     some(nodes, random.nextBoolean() ? nodes.size() : 1 + random.nextInt(nodes.size()));
-            final Machine machine = victims.get(0).machine;
+            final SimulatedMachine machine = victims.get(0).machine;
             final long flushes = machine.flushes + upTo(30);
             cluster.within(1_000, () -> machine.flushes > flushes);
             victims.forEach(this::cutPower);

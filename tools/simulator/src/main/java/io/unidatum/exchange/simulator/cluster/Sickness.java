@@ -1,7 +1,7 @@
 package io.unidatum.exchange.simulator.cluster;
 
-import io.unidatum.exchange.simulator.world.Machine;
 import io.unidatum.exchange.simulator.world.Obstacle;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.SlowEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ final class Sickness {
                     .filter(fault -> fault.nodes.contains(node))
                     .mapToLong(fault -> fault.flushNs)
                     .max()
-                    .orElse(Machine.QUICK_FLUSH_NS);
+                    .orElse(SimulatedMachine.QUICK_FLUSH_NS);
         }
     }
 

@@ -10,7 +10,7 @@ import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.simulator.world.ConsensusMessage;
-import io.unidatum.exchange.simulator.world.Machine;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.World;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -48,11 +48,11 @@ final class SimulatedCluster {
             List.of("journal diverges", "refuses to discard what it has executed", "a file is damaged");
 
     final List<SimulatedNode> nodes = new ArrayList<>();
-    final Machine clientMachine = new Machine("client");
+    final SimulatedMachine clientMachine = new SimulatedMachine("client");
     final RaftInvariants invariants = new RaftInvariants(this);
     final HistoryChecker checker = new HistoryChecker(invariants::onExecuted);
     final Sickness sickness = new Sickness(this);
-    final Exits exits = new Exits(this);
+    final ExitChecker exits = new ExitChecker(this);
     final Random random;
     final World world;
 
@@ -64,7 +64,7 @@ final class SimulatedCluster {
     private final List<MemberEndpoints> members;
     private final Ed25519Key nodeKey = Ed25519Key.generate();
     private final Map<String, Long> counts = new TreeMap<>();
-    private final Map<List<Machine>, ConsensusMessage> lastMessages = new HashMap<>();
+    private final Map<List<SimulatedMachine>, ConsensusMessage> lastMessages = new HashMap<>();
     private final Shape shape;
     private final Path folder;
     private final PrintWriter log;
@@ -361,7 +361,7 @@ final class SimulatedCluster {
         }
     }
 
-    private void onLog(final Machine machine, final String line) {
+    private void onLog(final SimulatedMachine machine, final String line) {
         log.println(Instant.ofEpochSecond(0, world.wallNs()) + " " + machine.name + " " + line);
         if (++linesSinceHealthy == MAX_LINES) {
             checker.report("the process log is flooded: " + machine.name + " "

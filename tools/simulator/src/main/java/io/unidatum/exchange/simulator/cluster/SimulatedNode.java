@@ -8,7 +8,7 @@ import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.simulator.world.Host;
-import io.unidatum.exchange.simulator.world.Machine;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.World;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class SimulatedNode {
     private static final long SNAPSHOT_HELD_MS = 1_200;
     private static final long SNAPSHOT_STAGGER_MS = 400;
 
-    public final Machine machine;
+    public final SimulatedMachine machine;
 
     private final World world;
     private final Supplier<ExchangeNodeContext> settings;
@@ -51,7 +51,7 @@ public final class SimulatedNode {
         this.witness = witness;
         this.onFailure = onFailure;
         first = settings.get();
-        machine = new Machine("node" + first.memberId);
+        machine = new SimulatedMachine("node" + first.memberId);
     }
 
     /** Starts the node after a delay, unless it is already running by then. */

@@ -64,7 +64,7 @@ public final class ConsensusMessages {
             final int length,
             final Header header) {
         final String source = ((Image) header.context()).sourceIdentity();
-        final Machine from =
+        final SimulatedMachine from =
                 World.get().network.ownerOf(Integer.parseInt(source.substring(source.lastIndexOf(':') + 1)));
         final ConsensusMessage message = ConsensusMessage.decode(from, World.host().machine, buffer, offset);
         if (message != null) {

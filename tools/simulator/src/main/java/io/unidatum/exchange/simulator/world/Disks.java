@@ -147,11 +147,11 @@ public final class Disks {
         }
     }
 
-    private static void awaitFlush(final Machine machine) {
+    private static void awaitFlush(final SimulatedMachine machine) {
         final Scheduler scheduler = World.get().scheduler;
         final long beginNs = scheduler.nowNs();
-        scheduler.sleep(Machine.QUICK_FLUSH_NS);
-        while (machine.flushNs > Machine.QUICK_FLUSH_NS && scheduler.nowNs() - beginNs < machine.flushNs) {
+        scheduler.sleep(SimulatedMachine.QUICK_FLUSH_NS);
+        while (machine.flushNs > SimulatedMachine.QUICK_FLUSH_NS && scheduler.nowNs() - beginNs < machine.flushNs) {
             final long flushNs = machine.flushNs;
             scheduler.await(() -> machine.flushNs != flushNs, flushNs - (scheduler.nowNs() - beginNs));
         }

@@ -14,7 +14,7 @@ import org.agrona.UnsafeApi;
 
 /** A simulated process. */
 public final class Host {
-    final Machine machine;
+    final SimulatedMachine machine;
     final long startWallNs;
     final long startNs;
     final List<Channel> files = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class Host {
     private final World world;
     private boolean isAlive = true;
 
-    Host(final World world, final Machine machine) {
+    Host(final World world, final SimulatedMachine machine) {
         this.world = world;
         this.machine = machine;
         startWallNs = world.wallNs() + machine.clockOffsetNs;

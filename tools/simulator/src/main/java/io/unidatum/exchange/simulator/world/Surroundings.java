@@ -179,7 +179,7 @@ public final class Surroundings {
     }
 
     private static boolean areConnected(final Host one, final Host other) {
-        final Network network = World.get().network;
+        final SimulatedNetwork network = World.get().network;
         return network.reaches(one.machine, other.machine) && network.reaches(other.machine, one.machine);
     }
 }

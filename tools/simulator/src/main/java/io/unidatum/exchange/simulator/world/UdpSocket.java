@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
-/** A socket of the simulated {@link Network}. It implements only the operations that Aeron uses. */
+/** A socket of the simulated {@link SimulatedNetwork}. It implements only the operations that Aeron uses. */
 final class UdpSocket extends DatagramChannel {
     private static final int BUFFER_BYTES = 2 * 1024 * 1024;
 
@@ -25,7 +25,7 @@ final class UdpSocket extends DatagramChannel {
     final List<UdpSelector> selectors = new ArrayList<>();
     int unreadBytes;
 
-    private final Network network = World.get().network;
+    private final SimulatedNetwork network = World.get().network;
     private final Queue<Datagram> inbox = new ArrayDeque<>();
     private int port;
     private InetSocketAddress peer;

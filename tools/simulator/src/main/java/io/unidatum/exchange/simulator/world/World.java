@@ -17,7 +17,7 @@ public final class World {
     private static World running;
 
     public final Scheduler scheduler;
-    public final Network network;
+    public final SimulatedNetwork network;
     public final ConsensusMessages messages = new ConsensusMessages();
     public final SlowEntry slowEntry = new SlowEntry();
 
@@ -31,16 +31,16 @@ public final class World {
     final List<Host> hosts = new ArrayList<>();
 
     private final long startWallNs;
-    private final BiConsumer<Machine, String> log;
+    private final BiConsumer<SimulatedMachine, String> log;
     private long skippedNs;
     private long hash;
 
     /** Creates a world whose {@code log} receives the log lines of all its processes. */
-    public World(final long seed, final Instant start, final BiConsumer<Machine, String> log) {
+    public World(final long seed, final Instant start, final BiConsumer<SimulatedMachine, String> log) {
         this.log = log;
         random = new SplittableRandom(seed);
         scheduler = new Scheduler(random.split());
-        network = new Network(this, random.split());
+        network = new SimulatedNetwork(this, random.split());
         startWallNs = TimeUnit.SECONDS.toNanos(start.getEpochSecond());
     }
 
@@ -63,7 +63,7 @@ public final class World {
     /** Runs a script in a process of its own, and then kills all processes. */
     public void run(final Runnable script) {
         running = this;
-        start(new Machine("drill"), () -> {
+        start(new SimulatedMachine("drill"), () -> {
             try {
                 script.run();
             } finally {
@@ -74,7 +74,7 @@ public final class World {
     }
 
     /** Starts a process. */
-    public Host start(final Machine machine, final Runnable main) {
+    public Host start(final SimulatedMachine machine, final Runnable main) {
         final Host host = new Host(this, machine);
         hosts.add(host);
         host.run(main);

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** Carries datagrams between simulated sockets. A port number belongs to one socket across all machines. */
-public final class Network {
+public final class SimulatedNetwork {
     private static final int FIRST_FREE_PORT = 30_000;
     private static final int FREE_PORTS = 30_000;
     private static final long LATENCY_NS = 100_000;
@@ -26,20 +26,20 @@ public final class Network {
     final Map<Integer, UdpSocket> sockets = new TreeMap<>();
 
     private final Map<Link, Long> cutUntilNs = new HashMap<>();
-    private final Map<Integer, Machine> owners = new HashMap<>();
+    private final Map<Integer, SimulatedMachine> owners = new HashMap<>();
     private final List<Impairment> impairments = new ArrayList<>();
     private final World world;
     private final SplittableRandom random;
     private int portsGiven;
     private long packets;
 
-    Network(final World world, final SplittableRandom random) {
+    SimulatedNetwork(final World world, final SplittableRandom random) {
         this.world = world;
         this.random = random;
     }
 
     /** Drops all packets from one machine to another for a time. */
-    public void cut(final Machine from, final Machine to, final long durationNs) {
+    public void cut(final SimulatedMachine from, final SimulatedMachine to, final long durationNs) {
         cutUntilNs.merge(new Link(from, to), world.scheduler.nowNs() + durationNs, Math::max);
     }
 
@@ -61,7 +61,7 @@ public final class Network {
         return packets;
     }
 
-    boolean reaches(final Machine from, final Machine to) {
+    boolean reaches(final SimulatedMachine from, final SimulatedMachine to) {
         return from == to || cutUntilNs.getOrDefault(new Link(from, to), 0L) <= world.scheduler.nowNs();
     }
 
@@ -78,7 +78,7 @@ public final class Network {
     }
 
     /** The machine that last bound a port. */
-    Machine ownerOf(final int port) {
+    SimulatedMachine ownerOf(final int port) {
         return owners.get(port);
     }
 
@@ -92,7 +92,7 @@ public final class Network {
         packets++;
         world.addToHash(world.scheduler.nowNs());
         world.addToHash((long) toPort << Integer.SIZE ^ Arrays.hashCode(bytes));
-        final Machine from = World.host().machine;
+        final SimulatedMachine from = World.host().machine;
         final UdpSocket target = sockets.get(toPort);
         if (target != null && reaches(from, target.host.machine)) {
             final boolean isLocal = from == target.host.machine;
@@ -130,5 +130,5 @@ public final class Network {
 
     private record Impairment(Set<Integer> ports, double lostShare, long delayNs) {}
 
-    private record Link(Machine from, Machine to) {}
+    private record Link(SimulatedMachine from, SimulatedMachine to) {}
 }

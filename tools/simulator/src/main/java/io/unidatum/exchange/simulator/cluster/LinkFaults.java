@@ -1,8 +1,8 @@
 package io.unidatum.exchange.simulator.cluster;
 
 import io.unidatum.exchange.simulator.world.ConsensusMessage;
-import io.unidatum.exchange.simulator.world.Machine;
 import io.unidatum.exchange.simulator.world.Obstacle;
+import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.World;
 import java.util.HashSet;
 import java.util.List;
@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Injects network faults between groups of nodes. */
-final class Links {
+final class LinkFaults {
     /** The log and catch-up ports, as offsets from a member's first port. */
     static final Set<Integer> LOG_PORTS = Set.of(3, 4);
 
     private final SimulatedCluster cluster;
     private final World world;
 
-    Links(final SimulatedCluster cluster) {
+    LinkFaults(final SimulatedCluster cluster) {
         this.cluster = cluster;
         world = cluster.world;
     }
@@ -83,8 +83,8 @@ final class Links {
             final List<SimulatedNode> to,
             final List<ConsensusMessage.Type> types) {
         cluster.onFault((types.isEmpty() ? "messages" : types) + " from " + from + " to " + to + " " + fate);
-        final List<Machine> senders = from.stream().map(node -> node.machine).toList();
-        final List<Machine> receivers = to.stream().map(node -> node.machine).toList();
+        final List<SimulatedMachine> senders = from.stream().map(node -> node.machine).toList();
+        final List<SimulatedMachine> receivers = to.stream().map(node -> node.machine).toList();
         return message -> senders.contains(message.from())
                 && receivers.contains(message.to())
                 && (types.isEmpty() || types.contains(message.type()));

@@ -3,7 +3,7 @@ package io.unidatum.exchange.simulator.world;
 import io.unidatum.exchange.engine.PrincipalKey;
 
 /** A simulated machine, whose clock and disk outlive its processes. */
-public final class Machine {
+public final class SimulatedMachine {
     /** The default free disk space. */
     public static final long AMPLE_BYTES = 1L << 40;
 
@@ -31,7 +31,7 @@ public final class Machine {
     /** The number of flushes that have been started on this machine's disk. */
     public long flushes;
 
-    public Machine(final String name) {
+    public SimulatedMachine(final String name) {
         this.name = name;
     }
 }

@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
  * a full disk, or a disk or process that is blocked for seconds. A restart would otherwise conceal the failure. Slow
  * flushes, slow entries, network faults and the faults of other nodes explain no exit.
  */
-final class Exits {
+final class ExitChecker {
     /** A shorter blockage explains nothing, because the timeouts that end a node are longer. */
     static final long MIN_BLOCKED_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Exits.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(ExitChecker.class);
 
     /** How long a node may take to give up after a fault has ended. It exceeds the longest of the node's timeouts. */
     private static final long AFTERMATH_NS = TimeUnit.SECONDS.toNanos(35);
@@ -26,7 +26,7 @@ final class Exits {
     private final SimulatedCluster cluster;
     private final List<Cause> causes = new ArrayList<>();
 
-    Exits(final SimulatedCluster cluster) {
+    ExitChecker(final SimulatedCluster cluster) {
         this.cluster = cluster;
     }
 
