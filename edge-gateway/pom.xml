@@ -102,27 +102,7 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>md-publisher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
       <artifactId>ledger-adapter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>accounts</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>webhooks</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.standardwebhooks</groupId>
-      <artifactId>standardwebhooks</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -133,16 +113,6 @@
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.github.binance</groupId>
-      <artifactId>binance-connector-java</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.knowm.xchange</groupId>
-      <artifactId>xchange-binance</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -168,21 +138,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-java</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>axe-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>uk.co.real-logic</groupId>
-      <artifactId>sbe-tool</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
