@@ -72,7 +72,7 @@ public final class Benchmarks implements TaskCatalogue {
                         WARMUPS      warm-up turns before them; default: 3
                         COMMANDS     commands per turn; default: 2000000
                         ROUNDS       JVMs per build; default: 1
-                        FROM         a commit from 14404fd9 on, or a distribution's folder: that build and this one
+                        FROM         a commit from 0.3.0 on, or a distribution's folder: that build and this one
                                      alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3,
                                      COMMANDS=400000 and PART=small,promise,state,peer
                         ENCODING     the highest encoding version to switch on; default: each build's newest
@@ -122,7 +122,7 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER        folder for the nodes' data; default: a temporary one
                         SATURATED     commands per second of which half offers half; default: the better of batch20 and
                                       batch64 in the same turn, which with FROM is the earlier build's
-                        FROM          a commit from 14404fd9 on, or a distribution's folder: instead of the echo, that
+                        FROM          a commit from 0.3.0 on, or a distribution's folder: instead of the echo, that
                                       build and this one take turns; none: this build alone. The defaults are then
                                       FILE_SYNC_LEVEL=1, MEMBERS=3, TURNS=3, WARMUP_S=24, DURATION_S=2 and
                                       PART=batch20,batch64,window,half,single
@@ -223,7 +223,7 @@ public final class Benchmarks implements TaskCatalogue {
                         DURATION_S           seconds for each flow, load and build; default: 12
                         TURNS                turns into which these seconds are divided; default: 3
                         COMMANDS_PER_SECOND  commands generated in advance for each saturated second; default: 100000
-                        FROM                 a commit from 14404fd9 on, or a distribution's folder: that build and
+                        FROM                 a commit from 0.3.0 on, or a distribution's folder: that build and
                                              this one take turns; default: none
                         SETTLEMENT           no: batches are paced as if no trade were settled; default: yes
                         BATCH_ROWS           rows at which a batch takes no more commands; default: as the adapter
@@ -266,7 +266,7 @@ public final class Benchmarks implements TaskCatalogue {
                                    all; default: all
                         DURATION_S seconds to measure pooled and slow for; default: 60
                         TURNS      turns into which these seconds are divided; default: 1
-                        FROM       a commit from 14404fd9 on, or a distribution's folder: that build and this one
+                        FROM       a commit from 0.3.0 on, or a distribution's folder: that build and this one
                                    take turns; default: none
                         WALLETS    pooled custody wallets; default: 8, as CUSTODY_WALLETS
                         WARMUP     seconds of warm-up before the first turn; default: 20
@@ -306,7 +306,7 @@ public final class Benchmarks implements TaskCatalogue {
                         "-Xmx1g -XX:+UseSerialGC"),
                 forked(
                         "page",
-                        "The main benchmarks in turn; writes the manual's page of figures and those of the README",
+                        "The main benchmarks in turn; writes their page of the manual, sizing and the README's figures",
                         """
                         FROM    an earlier build to compare with: a commit or a distribution's folder; default: none
                         RUN     folder for each step's output; steps that are complete there are not measured again;

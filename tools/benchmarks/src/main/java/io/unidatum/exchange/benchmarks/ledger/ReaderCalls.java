@@ -42,7 +42,7 @@ final class ReaderCalls {
             return (JournalReaderStatus) JournalReaderStatus.class.getConstructors()[0].newInstance(
                     true, true, List.of(0), point, 0L, 0L, null, "");
         } catch (final ReflectiveOperationException ex) {
-            throw new IllegalStateException("the earlier build has another reader status than 14404fd9", ex);
+            throw new IllegalStateException("the earlier build has another reader status than 0.3.0", ex);
         }
     }
 
@@ -51,7 +51,7 @@ final class ReaderCalls {
         try {
             return MethodHandles.publicLookup().findVirtual(JournalHandler.class, "onFrameEnd", type);
         } catch (final ReflectiveOperationException ex) {
-            throw new IllegalStateException("the earlier build has another journal handler than 14404fd9", ex);
+            throw new IllegalStateException("the earlier build has another journal handler than 0.3.0", ex);
         }
     }
 }

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /**
- * Stands in for settlement in builds such as 14404fd9, whose settlement reads each window's trades from the ledger and
+ * Stands in for settlement in builds such as 0.3.0, whose settlement reads each window's trades from the ledger and
  * so sets the pace of its batches. It asks for the next batch one window after each commit, and writes nothing.
  */
 final class SettlementPace implements LedgerCompanion {
-    /** The length of a window that the settlement benchmark measured in 14404fd9. */
+    /** The length of a window that the settlement benchmark measured in version 0.3.0. */
     private static final long WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private volatile long committedNs = System.nanoTime();

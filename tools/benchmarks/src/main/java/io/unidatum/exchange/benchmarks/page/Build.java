@@ -15,17 +15,26 @@ record Build(Path home) {
     /** Any other variable could be a setting, which would change a figure without appearing on the page. */
     private static final Set<String> INHERITED = Set.of("PATH", "HOME", "USER", "LANG", "LC_ALL", "TMPDIR", "FOLDER");
 
-    private static final long TIMEOUT_MINUTES = 45;
+    private static final long TIMEOUT_MINUTES = 90;
     private static final long STOP_TIMEOUT_S = 45;
 
     /** Returns the commit that was built, or the version number if the build came from a source archive. */
     String commit() throws IOException, InterruptedException {
+        return name().replaceFirst(".*\\+", "");
+    }
+
+    /** Returns the version number, by which the manual names a build. */
+    String version() throws IOException, InterruptedException {
+        return name().replaceFirst("\\+.*", "");
+    }
+
+    private String name() throws IOException, InterruptedException {
         final Path output = Files.createTempFile("bench-version", ".log");
         try {
             if (!run(List.of("--version"), Map.of(), output)) {
                 throw new IOException(home + " does not start: " + Files.readString(output));
             }
-            return Files.readString(output).strip().replaceFirst("(?s).*[+ ]", "");
+            return Files.readString(output).strip().replaceFirst("(?s).* ", "");
         } finally {
             Files.delete(output);
         }

@@ -13,7 +13,6 @@ record ManualFigures(Path repository) {
     static final String CURVE = "latency-curve.svg";
 
     private static final Path SOURCES = Path.of("tools", "benchmarks", "page");
-    private static final Pattern README_SECTION = Pattern.compile("(?ms)^## Figures\n.*?(?=\n^## )");
 
     /** Finds the repository in which a distribution was built. */
     static ManualFigures above(final Path distribution) {
@@ -29,21 +28,31 @@ record ManualFigures(Path repository) {
         return BenchmarkExecution.parse(source("steps.txt"));
     }
 
-    /** Writes the page, its picture and the README's figures. If a result is missing, it changes none of them. */
+    /** Writes the page, its picture, and the figures of the README and of sizing. If one is missing, none changes. */
     void write(final Results results, final Path curve) throws IOException {
-        final String page = Template.render(source("benchmarks.template.md"), results);
-        final String headlines = Template.render(source("readme.template.md"), results);
-        final byte[] picture = Files.readAllBytes(curve);
-        final Path readme = repository.resolve("README.md");
-        final Matcher section = README_SECTION.matcher(Files.readString(readme));
-        if (!section.find()) {
-            throw new IllegalStateException(readme + " needs a section 'Figures', followed by another section");
-        }
-
         final Path docs = repository.resolve("docs");
+        final Path readme = repository.resolve("README.md");
+        final Path sizing = docs.resolve("operators/sizing.md");
+        final String page = Template.render(source("benchmarks.template.md"), results);
+        final String readmeText = withSection(readme, Template.render(source("readme.template.md"), results));
+        final String sizingText = withSection(sizing, Template.render(source("sizing.template.md"), results));
+        final byte[] picture = Files.readAllBytes(curve);
+
         Files.write(docs.resolve("images").resolve(CURVE), picture);
         Files.writeString(docs.resolve("contributors/benchmarks.md"), page);
-        Files.writeString(readme, section.replaceFirst(Matcher.quoteReplacement(headlines)));
+        Files.writeString(readme, readmeText);
+        Files.writeString(sizing, sizingText);
+    }
+
+    /** Returns a file's text, in which the given section has replaced the one with the same heading. */
+    private static String withSection(final Path file, final String section) throws IOException {
+        final String heading = section.lines().findFirst().orElseThrow();
+        final Matcher old = Pattern.compile("(?ms)^" + Pattern.quote(heading) + "\n.*?(?=\n^## )")
+                .matcher(Files.readString(file));
+        if (!old.find()) {
+            throw new IllegalStateException(file + " needs a section '" + heading + "', followed by another section");
+        }
+        return old.replaceFirst(Matcher.quoteReplacement(section));
     }
 
     private String source(final String name) throws IOException {

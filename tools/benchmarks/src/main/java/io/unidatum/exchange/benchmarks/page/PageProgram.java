@@ -38,7 +38,7 @@ public final class PageProgram {
             }
         }
         manual.write(folder.read(steps), folder.path().resolve(ManualFigures.CURVE));
-        System.out.println("Wrote the page, its picture and the README's figures in " + manual.repository());
+        System.out.println("Wrote the page, its picture, the README's figures and sizing in " + manual.repository());
     }
 
     private static Build earlierBuild(final String from, final Cleanup cleanup)

@@ -27,10 +27,12 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         facts.put("jdk", System.getProperty("java.vendor") + " " + Runtime.version());
         if (earlier != null) {
             facts.put("from", earlier.commit());
+            facts.put("from.version", earlier.version());
         }
         folder.requireSame(steps, facts);
-        // The commit may differ, so that a run can go on after a benchmark is repaired. The page then names both.
+        // The commit may differ, so that a run can go on after a benchmark is repaired. Each log names its own.
         facts.put("commit", current.commit());
+        facts.put("version", current.version());
 
         for (final BenchmarkExecution step : folder.pending(steps)) {
             runStep(step, facts);
@@ -50,7 +52,7 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         String command = step.command();
         if (step.takesFrom()) {
             settings.put("FROM", earlier == null ? "none" : earlier.home().toString());
-            command += " FROM=" + facts.getOrDefault("from", "none");
+            command += earlier == null ? " FROM=none" : " FROM=COMMIT";
         }
         facts.put(step.name() + ".command", command);
         facts.put("date", LocalDate.now(ZoneOffset.UTC).toString());

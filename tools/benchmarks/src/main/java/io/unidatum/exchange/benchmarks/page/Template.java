@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
  * <pre>
  * {{NAME}}               a figure: the median of its rounds, to three significant digits
  * {{NAME / 1000}}        the same in a larger unit
+ * {{NAME * 0.0864}}      the same, multiplied
  * {{NAME at-least 100}}  whether the figure keeps a promise; likewise "below"
  * {{NAME range}}         the figure, followed by NAME_min and NAME_max
- * {{NAME text}}          a fact, such as the commit
+ * {{NAME text}}          a fact, such as the JDK
  * {{if NAME}}, {{end}}   on lines of their own: text that appears only if the run has that fact
  * </pre>
  */
@@ -67,6 +68,7 @@ final class Template {
         return switch (operator) {
             case "" -> format(median(name));
             case "/" -> format(median(name) / Double.parseDouble(operand));
+            case "*" -> format(median(name) * Double.parseDouble(operand));
             case "at-least" -> verdict(median(name) >= Double.parseDouble(operand));
             case "below" -> verdict(median(name) < Double.parseDouble(operand));
             case "range" -> range(median(name), median(name + "_min"), median(name + "_max"));

@@ -1,6 +1,6 @@
 /**
- * Writes the manual's page of benchmarks and the README's figures from one run: {@code bench NAME=page}. The list of
- * steps and the templates are in {@code tools/benchmarks/page}.
+ * Writes the manual's page of benchmarks, the README's figures and the plan for sizing from one run:
+ * {@code bench NAME=page}. The list of steps and the templates are in {@code tools/benchmarks/page}.
  *
  * <p>Start with {@link io.unidatum.exchange.benchmarks.page.PageProgram}.
  */

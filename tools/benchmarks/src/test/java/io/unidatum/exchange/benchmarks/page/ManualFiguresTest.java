@@ -12,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ManualFiguresTest {
     private static final String README = "# Title\n\n## Figures\n%s\n\n## Licence\nApache\n";
+    private static final String PLAN = "# Sizing\n\n## Plan\n%s\n\n## Timeouts\nshort\n";
+    private static final String SIZING = "docs/operators/sizing.md";
     private static final String PAGE = "docs/contributors/benchmarks.md";
     private static final String PICTURE = "docs/images/" + ManualFigures.CURVE;
 
@@ -23,15 +25,17 @@ class ManualFiguresTest {
     @BeforeEach
     void createRepository() throws IOException {
         create("README.md", README.formatted("old"));
+        create(SIZING, PLAN.formatted("old"));
         create(PAGE, "old");
         create(PICTURE, "old");
         create("tools/benchmarks/page/benchmarks.template.md", "{{rate}} a second");
         create("tools/benchmarks/page/readme.template.md", "## Figures\n{{lag}} ms\n");
+        create("tools/benchmarks/page/sizing.template.md", "## Plan\n{{rate * 2}} cores\n");
         results.add("FIGURE rate 7 1/s\n");
     }
 
     @Test
-    void shouldReplaceThePageThePictureAndOneSectionOfTheReadme() throws IOException {
+    void shouldReplaceThePageThePictureAndOneSectionOfTheReadmeAndOfSizing() throws IOException {
         results.add("FIGURE lag 2 ms\n");
 
         write();
@@ -39,6 +43,7 @@ class ManualFiguresTest {
         assertThat(repository.resolve(PAGE)).hasContent("7 a second");
         assertThat(repository.resolve(PICTURE)).hasContent("<svg/>");
         assertThat(repository.resolve("README.md")).hasContent(README.formatted("2 ms"));
+        assertThat(repository.resolve(SIZING)).hasContent(PLAN.formatted("14 cores"));
     }
 
     @Test
@@ -48,6 +53,7 @@ class ManualFiguresTest {
         assertThat(repository.resolve(PAGE)).hasContent("old");
         assertThat(repository.resolve(PICTURE)).hasContent("old");
         assertThat(repository.resolve("README.md")).hasContent(README.formatted("old"));
+        assertThat(repository.resolve(SIZING)).hasContent(PLAN.formatted("old"));
     }
 
     private void write() throws IOException {

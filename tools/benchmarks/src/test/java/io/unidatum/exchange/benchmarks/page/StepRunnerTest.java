@@ -52,7 +52,9 @@ class StepRunnerTest {
         final Results results = folder.read(STEPS);
         assertThat(results.rounds("engine.turns")).containsExactly(5.0, 5.0);
         assertThat(results.fact("commit")).containsExactly("new");
-        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=old");
+        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=COMMIT");
+        assertThat(results.fact("version")).containsExactly("1.0.0");
+        assertThat(results.fact("from.version")).containsExactly("1.0.0");
         assertThat(folder.earlierBuild(STEPS, "")).isEqualTo("old");
     }
 

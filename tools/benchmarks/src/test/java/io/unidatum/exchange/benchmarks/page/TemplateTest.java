@@ -14,6 +14,7 @@ class TemplateTest {
         results.add("some other line\nFIGURE p50_us 412.600 us\nFIGURE elections 0 elections\n");
 
         assertThat(render("{{rate}}; {{p50_us / 1000}}; {{elections}}")).isEqualTo("1,240,000; 0.413; 0");
+        assertThat(render("{{p50_us * 0.002}}")).isEqualTo("0.825");
     }
 
     @Test
