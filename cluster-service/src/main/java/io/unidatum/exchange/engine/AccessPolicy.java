@@ -20,7 +20,7 @@ public final class AccessPolicy {
     }
 
     public RejectReason check(final Command command) {
-        final PrincipalKey principal = command.principal();
+        final Bytes32 principal = command.principal();
         RejectReason reason = checkAuthority(command, principal);
         if (reason == RejectReason.NONE) {
             reason = checkValidity(command);
@@ -31,12 +31,12 @@ public final class AccessPolicy {
                 : reason;
     }
 
-    private RejectReason checkAuthority(final Command command, final PrincipalKey principal) {
+    private RejectReason checkAuthority(final Command command, final Bytes32 principal) {
         final Role role = state.principals.roleOf(principal);
         command.role(role);
         if (command.templateId() == GenesisDecoder.TEMPLATE_ID) {
             final boolean itsOwnKey =
-                    !principal.equals(PrincipalKey.NONE) && principal.equals(router.genesisKey(command));
+                    !principal.equals(Bytes32.ZERO) && principal.equals(router.genesisKey(command));
             return itsOwnKey && (!state.initialised || role == Role.OPERATOR)
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORISED;

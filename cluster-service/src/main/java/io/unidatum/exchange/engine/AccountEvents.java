@@ -67,9 +67,9 @@ public final class AccountEvents {
     /** Writes the debit, then the credit. */
     public void transferred(final Account from, final Account to, final Asset asset, final long amount) {
         final long id = framer.lastSequence() + 1;
-        balanceChanged(from, asset, BalanceChangeKind.TRANSFER, -amount, PrincipalKey.NONE, FixedText.EMPTY);
+        balanceChanged(from, asset, BalanceChangeKind.TRANSFER, -amount, Bytes32.ZERO, FixedText.EMPTY);
         balanceChanged.counterAccount(to.id).transferId(id);
-        balanceChanged(to, asset, BalanceChangeKind.TRANSFER, amount, PrincipalKey.NONE, FixedText.EMPTY);
+        balanceChanged(to, asset, BalanceChangeKind.TRANSFER, amount, Bytes32.ZERO, FixedText.EMPTY);
         balanceChanged.counterAccount(from.id).transferId(id);
     }
 
@@ -79,7 +79,7 @@ public final class AccountEvents {
             final Asset asset,
             final BalanceChangeKind kind,
             final long amount,
-            final PrincipalKey depositId,
+            final Bytes32 depositId,
             final FixedText reason) {
         final int at = kind == BalanceChangeKind.TRANSFER
                 ? framer.next(BalanceChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5)

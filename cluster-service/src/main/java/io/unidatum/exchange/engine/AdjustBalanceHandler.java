@@ -43,7 +43,7 @@ public final class AdjustBalanceHandler implements CommandHandler {
         }
         asset.supply += amount;
         account.addAvailable(asset, amount);
-        events.balanceChanged(account, asset, BalanceChangeKind.ADJUSTMENT, amount, PrincipalKey.NONE, reasonText);
+        events.balanceChanged(account, asset, BalanceChangeKind.ADJUSTMENT, amount, Bytes32.ZERO, reasonText);
         return RejectReason.NONE;
     }
 }

@@ -32,7 +32,7 @@ public final class AdminEvents {
         this.origin = origin;
     }
 
-    public void genesisApplied(final PrincipalKey operatorKey, final FixedText clusterName) {
+    public void genesisApplied(final Bytes32 operatorKey, final FixedText clusterName) {
         genesisApplied.wrapAndApplyHeader(framer.buffer(), framer.next(GenesisAppliedEncoder.BLOCK_LENGTH), header);
         origin.write(genesisApplied.origin());
         writeKey(genesisApplied.operatorKey(), operatorKey);
@@ -115,7 +115,7 @@ public final class AdminEvents {
         origin.write(stateHashRecorded.origin());
     }
 
-    private static void writeKey(final Hash256Encoder encoder, final PrincipalKey key) {
+    private static void writeKey(final Hash256Encoder encoder, final Bytes32 key) {
         encoder.w0(key.w0()).w1(key.w1()).w2(key.w2()).w3(key.w3());
     }
 }

@@ -9,6 +9,11 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the spending limits of all API keys, and tracks those modified by the current command. */
 public final class Budgets {
+    /** Receives the budgets that a command has changed. */
+    public interface Listener {
+        void changed(Budget budget);
+    }
+
     private static final Comparator<Budget> BY_KEY_AND_ASSET =
             Comparator.<Budget>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
     private static final Budget[] NONE = {};
@@ -96,21 +101,21 @@ public final class Budgets {
         }
     }
 
-    /** Writes one event for each changed budget. Called at the end of a command. */
-    public void announce(final SpendingEvents events) {
+    /** Passes each changed budget to the listener. Called at the end of a command. */
+    public void announce(final Listener listener) {
         if (!touched.isEmpty()) {
-            announceTouched(events);
+            announceTouched(listener);
         }
     }
 
-    private void announceTouched(final SpendingEvents events) {
+    private void announceTouched(final Listener listener) {
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
             final Budget budget = touched.get(i);
             budget.isTouched = false;
             if (budget.reserved != budget.announcedReserved) {
                 budget.announcedReserved = budget.reserved;
-                events.changed(budget);
+                listener.changed(budget);
             }
         }
         touched.clear();

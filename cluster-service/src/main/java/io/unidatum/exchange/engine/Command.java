@@ -46,7 +46,7 @@ public final class Command {
     private long validUntil;
     private long now;
     private long clusterSessionId;
-    private PrincipalKey principal;
+    private Bytes32 principal;
     private Role role;
     private CommandIdentity identity;
 
@@ -182,7 +182,7 @@ public final class Command {
     }
 
     /** Whether the command carried a valid signature by this key. */
-    public boolean isProvenBy(final PrincipalKey sender, final SenderCheck senders) {
+    public boolean isProvenBy(final Bytes32 sender, final SenderCheck senders) {
         return hasProof && senders.isGenuine(sender, buffer, offset, length);
     }
 
@@ -268,12 +268,12 @@ public final class Command {
     }
 
     /** The authenticated key of that session. */
-    public PrincipalKey principal() {
+    public Bytes32 principal() {
         return principal;
     }
 
     /** Sets the session for all commands of a log entry. */
-    public void session(final long id, final PrincipalKey key) {
+    public void session(final long id, final Bytes32 key) {
         clusterSessionId = id;
         principal = key;
     }

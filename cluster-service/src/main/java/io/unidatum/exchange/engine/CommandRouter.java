@@ -129,7 +129,7 @@ public final class CommandRouter {
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
         add(new FirmMassCancelDecoder(), 9, GATEWAY | OPERATOR, massCancel);
         add(new SetFirmDeadManTimerDecoder(), 9, GATEWAY, deadManTimer);
-        add(new SetMakerProtectionDecoder(), 8, GATEWAY, execution.protections());
+        add(new SetMakerProtectionDecoder(), 8, GATEWAY, execution.protections()::setMakerProtection);
         add(new TransferDecoder(), 8, GATEWAY, firms::transfer);
         add(new SetSubAccountDecoder(), 8, GATEWAY | OPERATOR, firms::setSubAccount);
 
@@ -241,7 +241,7 @@ public final class CommandRouter {
         return role != null && routes[templateId] != null && (routes[templateId].roles() >>> role.value() & 1) != 0;
     }
 
-    PrincipalKey genesisKey(final Command command) {
+    Bytes32 genesisKey(final Command command) {
         return genesis.operatorKey(command);
     }
 

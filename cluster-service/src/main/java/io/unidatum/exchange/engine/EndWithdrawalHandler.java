@@ -46,7 +46,7 @@ public final class EndWithdrawalHandler implements CommandHandler {
             events.ended(withdrawal, end, networkFee, house, Keys.read(decoder.transactionId()), FixedText.EMPTY);
         } else {
             fail(withdrawal, command.now());
-            events.ended(withdrawal, end, 0, house, PrincipalKey.NONE, reasonText);
+            events.ended(withdrawal, end, 0, house, Bytes32.ZERO, reasonText);
         }
         return RejectReason.NONE;
     }

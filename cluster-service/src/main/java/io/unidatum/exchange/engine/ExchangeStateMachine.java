@@ -483,7 +483,8 @@ public final class ExchangeStateMachine {
     public void forEachOperator(final Consumer<PrincipalKey> consumer) {
         for (final Principals.Grant grant : state.principals.sorted()) {
             if (grant.enabled() && grant.role() == Role.OPERATOR) {
-                consumer.accept(grant.key());
+                final Bytes32 key = grant.key();
+                consumer.accept(new PrincipalKey(key.w0(), key.w1(), key.w2(), key.w3()));
             }
         }
     }

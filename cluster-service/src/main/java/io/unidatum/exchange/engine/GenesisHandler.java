@@ -20,7 +20,7 @@ public final class GenesisHandler implements CommandHandler {
     }
 
     /** Returns the first operator's key from the command. */
-    public PrincipalKey operatorKey(final Command command) {
+    public Bytes32 operatorKey(final Command command) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         return Keys.read(decoder.operatorKey());
     }
@@ -30,7 +30,7 @@ public final class GenesisHandler implements CommandHandler {
         if (state.initialised) {
             return RejectReason.ALREADY_INITIALISED;
         }
-        final PrincipalKey operatorKey = operatorKey(command);
+        final Bytes32 operatorKey = operatorKey(command);
         final FixedText clusterName =
                 new FixedText().read(decoder.buffer(), decoder.offset() + GenesisDecoder.clusterNameEncodingOffset());
         if (!clusterName.isPrintable()) {

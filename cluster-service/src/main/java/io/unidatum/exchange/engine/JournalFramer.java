@@ -59,7 +59,7 @@ public final class JournalFramer {
     private final byte[] frame = packer.bytes();
     private final UnsafeBuffer frameBuffer = new UnsafeBuffer(frame);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final JournalSink sink;
+    private final FrameSink sink;
 
     private long time;
 
@@ -82,7 +82,7 @@ public final class JournalFramer {
     private long chainHash = ChainHash.INITIAL;
     private long position;
 
-    public JournalFramer(final JournalSink sink) {
+    public JournalFramer(final FrameSink sink) {
         this.sink = sink;
     }
 

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.common.Hash256Decoder;
 public final class Keys {
     private Keys() {}
 
-    public static PrincipalKey read(final Hash256Decoder decoder) {
-        return new PrincipalKey(decoder.w0(), decoder.w1(), decoder.w2(), decoder.w3());
+    public static Bytes32 read(final Hash256Decoder decoder) {
+        return new Bytes32(decoder.w0(), decoder.w1(), decoder.w2(), decoder.w3());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * finished matching, because the book must not change during matching and a fill-or-kill order relies on the liquidity
  * it has seen. The quotes are cancelled before any order triggered by those trades executes.
  */
-public final class MakerProtections implements CommandHandler {
+public final class MakerProtections {
     private final SetMakerProtectionDecoder decoder = new SetMakerProtectionDecoder();
     private final List<MakerProtection> due = new ArrayList<>();
     private final ExchangeState state;
@@ -24,8 +24,7 @@ public final class MakerProtections implements CommandHandler {
         this.cancellation = cancellation;
     }
 
-    @Override
-    public RejectReason onCommand(final Command command, final Outcome outcome) {
+    public RejectReason setMakerProtection(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Account account = state.accounts.customer(command.account());
         if (account == null) {

@@ -42,6 +42,6 @@ public final class OpenSenderHandler implements CommandHandler {
         final Account account = state.accounts.customer(command.account());
         return account == null
                 ? null
-                : new Sender.Identity(PrincipalKey.NONE, account.id, command.actor(), account.master.id);
+                : new Sender.Identity(Bytes32.ZERO, account.id, command.actor(), account.master.id);
     }
 }

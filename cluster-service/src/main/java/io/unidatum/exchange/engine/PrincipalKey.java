@@ -3,19 +3,14 @@ package io.unidatum.exchange.engine;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * An authenticated Ed25519 public key as four words, the form used in messages and in state.
- *
- * @param w0 bytes 0 to 7, little-endian.
- * @param w1 bytes 8 to 15, little-endian.
- * @param w2 bytes 16 to 23, little-endian.
- * @param w3 bytes 24 to 31, little-endian.
- */
-public record PrincipalKey(long w0, long w1, long w2, long w3) {
-    public static final int LENGTH = 32;
-
+/** An authenticated Ed25519 public key, which identifies the sender of a command. */
+public final class PrincipalKey extends Bytes32 {
     /** The key of an unauthenticated session. It can never be granted a role. */
     public static final PrincipalKey NONE = new PrincipalKey(0, 0, 0, 0);
+
+    public PrincipalKey(final long w0, final long w1, final long w2, final long w3) {
+        super(w0, w1, w2, w3);
+    }
 
     /**
      * Creates the key of a session's principal.
@@ -33,15 +28,5 @@ public record PrincipalKey(long w0, long w1, long w2, long w3) {
                 buffer.getLong(8, ByteOrder.LITTLE_ENDIAN),
                 buffer.getLong(16, ByteOrder.LITTLE_ENDIAN),
                 buffer.getLong(24, ByteOrder.LITTLE_ENDIAN));
-    }
-
-    /** The 32 bytes of the public key, in a new array. */
-    public byte[] toBytes() {
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
-        buffer.putLong(0, w0, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(8, w1, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(16, w2, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(24, w3, ByteOrder.LITTLE_ENDIAN);
-        return buffer.byteArray();
     }
 }

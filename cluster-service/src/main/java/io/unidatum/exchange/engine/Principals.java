@@ -9,12 +9,12 @@ import java.util.Map;
 /** Maps public keys to roles. */
 public final class Principals {
     /** A key's role. A revoked key is kept as a disabled grant. */
-    public record Grant(PrincipalKey key, Role role, boolean enabled) {}
+    public record Grant(Bytes32 key, Role role, boolean enabled) {}
 
-    private final Map<PrincipalKey, Grant> grants = new HashMap<>();
+    private final Map<Bytes32, Grant> grants = new HashMap<>();
 
     /** Caches the last lookup by identity. A few sessions send most commands, and each reuses its key object. */
-    private PrincipalKey lastKey;
+    private Bytes32 lastKey;
 
     private Grant lastGrant;
 
@@ -22,12 +22,12 @@ public final class Principals {
         return grants.size() >= EngineLimits.MAX_PRINCIPALS;
     }
 
-    public boolean contains(final PrincipalKey key) {
+    public boolean contains(final Bytes32 key) {
         return grants.containsKey(key);
     }
 
     /** The key's current role; null if it has none. */
-    public Role roleOf(final PrincipalKey key) {
+    public Role roleOf(final Bytes32 key) {
         if (key != lastKey) {
             lastGrant = grants.get(key);
             lastKey = key;
@@ -36,14 +36,14 @@ public final class Principals {
         return grant == null || !grant.enabled() ? null : grant.role();
     }
 
-    public void set(final PrincipalKey key, final Role role, final boolean enabled) {
+    public void set(final Bytes32 key, final Role role, final boolean enabled) {
         lastKey = null;
         lastGrant = null;
         grants.put(key, new Grant(key, role, enabled));
     }
 
     /** Whether this change would leave the exchange without an enabled operator. */
-    public boolean wouldRemoveLastOperator(final PrincipalKey key, final Role role, final boolean enabled) {
+    public boolean wouldRemoveLastOperator(final Bytes32 key, final Role role, final boolean enabled) {
         if (role == Role.OPERATOR && enabled) {
             return false;
         }
@@ -62,7 +62,7 @@ public final class Principals {
         return sorted;
     }
 
-    private static int compare(final PrincipalKey a, final PrincipalKey b) {
+    private static int compare(final Bytes32 a, final Bytes32 b) {
         int result = Long.compareUnsigned(a.w0(), b.w0());
         result = result != 0 ? result : Long.compareUnsigned(a.w1(), b.w1());
         result = result != 0 ? result : Long.compareUnsigned(a.w2(), b.w2());

@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * snapshot still covers all of it.
  */
 public final class RecordStateHashHandler implements CommandHandler {
-    private static final SnapshotSink DISCARD = (buffer, offset, length) -> {};
+    private static final SnapshotMessageSink DISCARD = (buffer, offset, length) -> {};
 
     private final ExchangeState state;
     private final SnapshotWriter snapshotWriter;

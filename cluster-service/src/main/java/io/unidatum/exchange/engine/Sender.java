@@ -30,7 +30,7 @@ public final class Sender {
      * @param account 0 for a gateway.
      * @param firm the account's master; 0 for a gateway.
      */
-    public record Identity(PrincipalKey key, long account, long actor, long firm) {
+    public record Identity(Bytes32 key, long account, long actor, long firm) {
         public boolean isGateway() {
             return account == 0;
         }

@@ -16,5 +16,5 @@ public interface SenderCheck {
      * @param length the length of the command in bytes, excluding the signature.
      * @return true if the sender signed exactly this command.
      */
-    boolean isGenuine(PrincipalKey sender, DirectBuffer buffer, int offset, int length);
+    boolean isGenuine(Bytes32 sender, DirectBuffer buffer, int offset, int length);
 }

@@ -42,7 +42,7 @@ final class SenderSnapshot {
                 "a sender has an invalid window");
         final Hash256Decoder key = decoder.publicKey();
         final Sender.Identity identity = new Sender.Identity(
-                new PrincipalKey(key.w0(), key.w1(), key.w2(), key.w3()),
+                new Bytes32(key.w0(), key.w1(), key.w2(), key.w3()),
                 decoder.account(),
                 decoder.actor(),
                 account == null ? 0 : account.master.id);
@@ -70,7 +70,7 @@ final class SenderSnapshot {
     }
 
     private static void writeSender(final SnapshotOutput output, final Sender sender) {
-        final PrincipalKey key = sender.identity.key();
+        final Bytes32 key = sender.identity.key();
         new SenderStateEncoder()
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .epoch(sender.epoch)

@@ -19,8 +19,8 @@ public final class SetPrincipalHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final PrincipalKey key = Keys.read(decoder.publicKey());
-        if (key.equals(PrincipalKey.NONE)) {
+        final Bytes32 key = Keys.read(decoder.publicKey());
+        if (key.equals(Bytes32.ZERO)) {
             return RejectReason.MALFORMED;
         }
         final Role role = decoder.role();

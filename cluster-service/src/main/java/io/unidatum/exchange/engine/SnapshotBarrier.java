@@ -1,14 +1,34 @@
 package io.unidatum.exchange.engine;
 
 /**
- * The write barrier of a snapshot in progress; see {@link SnapshotCapture}. Code must preserve an item before it
+ * The write barrier of a snapshot in progress; see {@code SnapshotCapture}. Code must preserve an item before it
  * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
  * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
  * costs only a null check.
  */
 public final class SnapshotBarrier {
+    /** A snapshot in progress. Each method copies an item, unless the snapshot already has it. */
+    public interface Capture {
+        void preserve(Account account);
+
+        void preserve(EngineOrder order);
+
+        void preserve(Sender sender);
+
+        void preserve(Budget budget);
+
+        void preserveApiKey(long id);
+
+        void preserveDay(WithdrawalDays.Key day);
+
+        void preserveRequests(int slot);
+
+        /** Scans until it has visited this many items or copied this many messages. Returns whether it is done. */
+        boolean advance(int limit);
+    }
+
     /** The snapshot in progress, or null. */
-    public SnapshotCapture capture;
+    public Capture capture;
 
     /** Counts the snapshots begun. Not part of the replicated state. */
     public int number;
@@ -16,7 +36,7 @@ public final class SnapshotBarrier {
     /** Preserves an account, which may be null, and its master. Returns the account. */
     public Account preserve(final Account account) {
         if (capture != null && account != null) {
-            capture.accounts.preserve(account);
+            capture.preserve(account);
         }
         return account;
     }
@@ -24,7 +44,7 @@ public final class SnapshotBarrier {
     /** Preserves an order, which may be null, its account and the orders tied to it. Returns the order. */
     public EngineOrder preserve(final EngineOrder order) {
         if (capture != null && order != null) {
-            capture.orders.preserve(order);
+            capture.preserve(order);
         }
         return order;
     }
@@ -59,20 +79,20 @@ public final class SnapshotBarrier {
 
     void preserveApiKey(final long id) {
         if (capture != null) {
-            capture.apiKeys.preserve(id);
+            capture.preserveApiKey(id);
         }
     }
 
     void preserveDay(final WithdrawalDays.Key key) {
         if (capture != null) {
-            capture.withdrawalDays.preserve(key);
+            capture.preserveDay(key);
         }
     }
 
     /** Preserves one list of the {@link RequestWheel}. Appending to a list needs no barrier. */
     void preserveRequests(final int slot) {
         if (capture != null) {
-            capture.requests.preserve(slot);
+            capture.preserveRequests(slot);
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * through the {@link SnapshotBarrier} just before it first changes. Once sorted, the messages are identical to those of
  * {@link SnapshotWriter}.
  */
-public final class SnapshotCapture {
+public final class SnapshotCapture implements SnapshotBarrier.Capture {
     /** A resumable pass over one kind of item. */
     @FunctionalInterface
     interface Scan {
@@ -21,11 +21,11 @@ public final class SnapshotCapture {
         boolean step();
     }
 
-    final AccountCapture accounts;
-    final OrderCapture orders;
-    final RequestCapture requests;
-    final SortedMapCapture<Long, ApiKeys.ApiKey> apiKeys;
-    final SortedMapCapture<WithdrawalDays.Key, Long> withdrawalDays;
+    private final AccountCapture accounts;
+    private final OrderCapture orders;
+    private final RequestCapture requests;
+    private final SortedMapCapture<Long, ApiKeys.ApiKey> apiKeys;
+    private final SortedMapCapture<WithdrawalDays.Key, Long> withdrawalDays;
 
     private final Queue<Scan> scans = new ArrayDeque<>();
     private final SnapshotKey key = new SnapshotKey();
@@ -69,7 +69,7 @@ public final class SnapshotCapture {
         scans.add(scanOf(state.deposits.image().inOrder().iterator(), this::copyDeposit));
     }
 
-    /** Scans until it has visited this many items or copied this many messages. Returns whether it is done. */
+    @Override
     public boolean advance(final int limit) {
         final long maxCount = output.count() + limit;
         for (int i = 0; i < limit && output.count() < maxCount && !scans.isEmpty(); i++) {
@@ -83,6 +83,32 @@ public final class SnapshotCapture {
         return scans.isEmpty();
     }
 
+    @Override
+    public void preserve(final Account account) {
+        accounts.preserve(account);
+    }
+
+    @Override
+    public void preserve(final EngineOrder order) {
+        orders.preserve(order);
+    }
+
+    @Override
+    public void preserveApiKey(final long id) {
+        apiKeys.preserve(id);
+    }
+
+    @Override
+    public void preserveDay(final WithdrawalDays.Key day) {
+        withdrawalDays.preserve(day);
+    }
+
+    @Override
+    public void preserveRequests(final int slot) {
+        requests.preserve(slot);
+    }
+
+    @Override
     public void preserve(final Budget budget) {
         if (budget.snapshotNumber != state.barrier.number) {
             budget.snapshotNumber = state.barrier.number;
@@ -91,6 +117,7 @@ public final class SnapshotCapture {
         }
     }
 
+    @Override
     public void preserve(final Sender sender) {
         if (sender.snapshotNumber != state.barrier.number) {
             sender.snapshotNumber = state.barrier.number;
@@ -131,7 +158,7 @@ public final class SnapshotCapture {
         CapacitySnapshot.writeDeposit(output, record);
     }
 
-    private SnapshotSink keyed(final KeyedSnapshotSink sink) {
+    private SnapshotMessageSink keyed(final KeyedSnapshotSink sink) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         return (buffer, offset, length) -> {
             key.section(SnapshotOrder.place(header.wrap(buffer, offset).templateId()));

@@ -12,7 +12,7 @@ public final class SnapshotOutput {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CAPACITY]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final SnapshotSink sink;
+    private final SnapshotMessageSink sink;
     private final int version;
     private long hash = ChainHash.INITIAL;
     private long count;
@@ -22,7 +22,7 @@ public final class SnapshotOutput {
      *
      * @param version the snapshot version. Each is encoded exactly as in the build that introduced it.
      */
-    public SnapshotOutput(final SnapshotSink sink, final int version) {
+    public SnapshotOutput(final SnapshotMessageSink sink, final int version) {
         this.sink = sink;
         this.version = version;
     }

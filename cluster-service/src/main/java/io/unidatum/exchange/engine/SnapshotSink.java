@@ -1,14 +1,5 @@
 package io.unidatum.exchange.engine;
 
-import org.agrona.DirectBuffer;
-
-/** Receives the messages of a snapshot in order, on the state machine's thread. */
+/** The host's end of a snapshot. It receives the messages in order, on the state machine's thread. */
 @FunctionalInterface
-public interface SnapshotSink {
-    /**
-     * Called for each snapshot message. The buffer is valid only during the call.
-     *
-     * @param length the length of the message in bytes, including its header.
-     */
-    void onMessage(DirectBuffer buffer, int offset, int length);
-}
+public interface SnapshotSink extends SnapshotMessageSink {}

@@ -35,11 +35,11 @@ public final class SnapshotWriter {
     }
 
     /** Writes everything but SnapshotEnd and returns the state's hash. */
-    public long write(final SnapshotSink sink) {
+    public long write(final SnapshotMessageSink sink) {
         return writeState(sink).hash();
     }
 
-    public void writeWithEnd(final SnapshotSink sink) {
+    public void writeWithEnd(final SnapshotMessageSink sink) {
         final SnapshotOutput output = writeState(sink);
         output.end(output.count(), output.hash());
     }
@@ -65,7 +65,7 @@ public final class SnapshotWriter {
         state.principals.sorted().forEach(registries::principal);
     }
 
-    private SnapshotOutput writeState(final SnapshotSink sink) {
+    private SnapshotOutput writeState(final SnapshotMessageSink sink) {
         final SnapshotOutput output = new SnapshotOutput(sink, version());
         writeRegistries(output);
         final AccountSnapshotWriter accounts = new AccountSnapshotWriter(output);

@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedEncoder;
 
 /** Writes events for the spending limits of API keys. */
-public final class SpendingEvents {
+public final class SpendingEvents implements Budgets.Listener {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -31,6 +31,7 @@ public final class SpendingEvents {
         origin.write(limitChanged.origin());
     }
 
+    @Override
     public void changed(final Budget budget) {
         changed.wrapAndApplyHeader(framer.buffer(), next(SpendingChangedEncoder.BLOCK_LENGTH), header)
                 .apiKeyId(budget.apiKeyId)

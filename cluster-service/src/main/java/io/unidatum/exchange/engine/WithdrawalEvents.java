@@ -67,7 +67,7 @@ public final class WithdrawalEvents {
             final WithdrawalState state,
             final long networkFee,
             final Account house,
-            final PrincipalKey transactionId,
+            final Bytes32 transactionId,
             final FixedText reason) {
         final Account account = withdrawal.account();
         final Asset asset = withdrawal.asset();

@@ -49,7 +49,7 @@ class CommandProofTest {
 
     /** Replaces signature verification: in this test, a proof is a hash of the message and the sender's key. */
     private static boolean isGenuine(
-            final PrincipalKey sender, final DirectBuffer buffer, final int offset, final int length) {
+            final Bytes32 sender, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] message = new byte[length];
         buffer.getBytes(offset, message);
         final byte[] proof = new byte[CommandProof.LENGTH];
@@ -181,7 +181,7 @@ class CommandProofTest {
         return buffer.byteArray();
     }
 
-    private static byte[] proof(final PrincipalKey sender, final byte[] message) {
+    private static byte[] proof(final Bytes32 sender, final byte[] message) {
         final long hash = ChainHash.extend(sender.w0(), new UnsafeBuffer(message), 0, message.length);
         final UnsafeBuffer proof = new UnsafeBuffer(new byte[CommandProof.LENGTH]);
         proof.putLong(0, hash);
