@@ -1,2 +1,5 @@
-/** Tests that a repeated request takes effect once, over every protocol. Start with {@link RetryRuleTest}. */
+/**
+ * Tests that a repeated request takes effect once, over every protocol. Start with
+ * {@link io.unidatum.exchange.apitests.retries.RetryRuleTest}.
+ */
 package io.unidatum.exchange.apitests.retries;
