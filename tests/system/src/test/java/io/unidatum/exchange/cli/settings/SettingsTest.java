@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
+/** Tests the settings of all commands together, those of development included, so it needs the whole distribution. */
 class SettingsTest {
     @TempDir
     private Path folder;

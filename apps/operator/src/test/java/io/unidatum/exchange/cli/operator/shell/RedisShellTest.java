@@ -1,39 +1,29 @@
 package io.unidatum.exchange.cli.operator.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.embedded.RedisServer;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import redis.embedded.RedisServer;
 
 class RedisShellTest {
     private static final String HOST = "127.0.0.1";
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @TempDir
-    private static Path folder;
 
     @Test
     void shouldShowEveryKindOfAnswer() throws Exception {
         final int port = FreePorts.basePort(1);
-        final RedisServer server = new RedisServer(folder, folder.resolve("redis"), HOST, port, "");
-        server.prepare();
-        final Process process = new ProcessBuilder(server.command())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("redis.log").toFile())
-                .start();
+        final RedisServer server = RedisServer.newRedisServer()
+                .port(port)
+                .bind(HOST)
+                .setting("save \"\"")
+                .build();
+        server.start();
         try {
-            await().atMost(TIMEOUT).until(server::isReady);
             final StringWriter text = new StringWriter();
             try (RedisShell shell = RedisShell.connect(RedisAddress.of(HOST, port))) {
                 final boolean good = shell.run(new BufferedReader(new StringReader("""
@@ -66,8 +56,7 @@ class RedisShellTest {
                             "(error) WRONGTYPE Operation against a key holding the wrong kind of value",
                             "PONG");
         } finally {
-            process.destroy();
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            server.stop();
         }
     }
 }
