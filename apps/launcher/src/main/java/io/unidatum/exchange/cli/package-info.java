@@ -1,9 +1,9 @@
 /**
  * The {@code exchange} command, which launches every process and provides the operators' tools.
  *
- * <p>The entry point is {@link io.unidatum.exchange.cli.ExchangeCommand}. Settings are in {@code settings}, the
- * commands that run production processes in {@code process}, operators' commands in {@code operator}, and their web
- * console in {@code console}. Another module supplies the development commands through
- * {@link io.unidatum.exchange.cli.AddedCommands}.
+ * <p>The entry point is {@link io.unidatum.exchange.cli.ExchangeCommand}. The commands that run production
+ * processes are in {@code process}. The operators' commands come from the module {@code apps/operator}, the operators'
+ * page from {@code apps/console}, and the settings from {@code libraries/command-line}. {@code tools/cli} supplies the
+ * development commands through {@link io.unidatum.exchange.cli.AddedCommands}.
  */
 package io.unidatum.exchange.cli;

@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.util.stream.Stream;
 
@@ -184,18 +183,25 @@ class DependencyDirectionTest {
     @ArchTest
     static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noClasses()
             .that()
-            .resideInAnyPackage(packages("cli.process", "cli.base", "cli.settings", "cli.memory", "cli.running"))
+            .resideInAnyPackage(packages(
+                    "cli.process",
+                    "cli.base",
+                    "cli.execution",
+                    "cli.serving",
+                    "cli.settings",
+                    "cli.memory",
+                    "cli.running"))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.operator..");
 
-    /** {@code Serving} is exempt, because scheduled backups and the console use it to run until they are stopped. */
     @ArchTest
     static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noClasses()
             .that()
             .resideInAnyPackage(packages("cli.operator", "cli.console"))
             .should()
-            .dependOnClassesThat(resideInAPackage(ROOT + "cli.process..").and(not(belongToAnyOf(Serving.class))));
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "cli.process..");
 
     @ArchTest
     static final ArchRule GATEWAY_MONITORING_USES_NO_PROTOCOL = noClasses()

@@ -1,5 +1,5 @@
 /**
- * Inspects a running exchange: its files, processes, health and logs.
+ * Inspects a running exchange: its files, processes, ports and health.
  *
  * <p>{@link io.unidatum.exchange.cli.running.LocalDataFolder} defines the file layout, and
  * {@link io.unidatum.exchange.cli.running.Health} queries a process.
