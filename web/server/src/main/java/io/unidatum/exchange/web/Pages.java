@@ -46,7 +46,7 @@ public final class Pages {
         add(router, "/operator", page(PageFiles.OPERATOR));
     }
 
-    /** Adds the operators' desk page at {@code /}. A separate process serves it, never a gateway. */
+    /** Adds the operators' page at {@code /}. A separate process serves it, never a gateway. */
     public void addDesk(final Router router) {
         add(router, "/", page(PageFiles.DESK));
     }

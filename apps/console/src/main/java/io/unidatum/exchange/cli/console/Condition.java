@@ -7,7 +7,7 @@ import java.util.Map;
 interface Condition {
     /** Parses an expression. Returns null if only Prometheus can evaluate it. */
     static Condition parse(final String expression) {
-        // The console sees only one exchange, so grouping by exchange has no effect.
+        // The operators' page sees only one exchange, so grouping by exchange has no effect.
         final String ungrouped = expression.replace(" by (exchange) ", "").replace("(exchange, ", "(");
         final Condition ratio = UsageRatio.parse(ungrouped);
         return ratio != null ? ratio : Comparisons.parse(ungrouped);

@@ -20,7 +20,7 @@ final class OperatorConsole implements AutoCloseable {
     private final Overview overview;
     private final ConsoleServer server;
 
-    /** Starts the console. The cluster need not be reachable yet. */
+    /** Starts to serve the page. The cluster need not be reachable yet. */
     OperatorConsole(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);

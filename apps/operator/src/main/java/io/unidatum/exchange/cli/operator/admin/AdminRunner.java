@@ -47,7 +47,7 @@ public final class AdminRunner implements AutoCloseable {
     private final LiveView view;
     private final StateSource state;
 
-    /** Creates the console, which connects in the background once the cluster is reachable. */
+    /** Creates the runner, which connects in the background once the cluster is reachable. */
     public AdminRunner(
             final SettingSource source,
             final Ed25519Key key,
