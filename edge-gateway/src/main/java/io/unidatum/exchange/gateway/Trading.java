@@ -8,8 +8,8 @@ import io.unidatum.exchange.gateway.core.auth.TestAccounts;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.connection.ReopenGate;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
-import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
@@ -31,7 +31,7 @@ record Trading(
         Authenticator authenticator,
         OrderRateLimit rateLimit,
         OrderBacklog backlog,
-        Admission admission,
+        OrderAdmission admission,
         CommandSender sender,
         AccountCommands commands,
         OrderEntry entry,
@@ -51,7 +51,7 @@ record Trading(
         final OrderRateLimit rateLimit = new OrderRateLimit(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final OrderBacklog backlog = new OrderBacklog(limits.orderBacklog, ctx.nanoClock);
-        final Admission admission = new Admission(
+        final OrderAdmission admission = new OrderAdmission(
                 views.apiKeys(),
                 rateLimit,
                 backlog,

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.account;
 
+import io.unidatum.exchange.gateway.core.history.BoundQuery;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
-import io.unidatum.exchange.gateway.core.history.Query;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -102,7 +102,7 @@ record OrderSteps(List<OrderStep> steps, long until) {
             throws SQLException {
         final List<OrderStep> found = new ArrayList<>();
         long complete = until;
-        final Query query = new Query(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
+        final BoundQuery query = new BoundQuery(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
         for (int kind = 1; kind <= KINDS; kind++) {
             final long first = kind == ACCEPTED
                     ? from.firstOrder()

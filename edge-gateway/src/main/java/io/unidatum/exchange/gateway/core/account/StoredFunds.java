@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.core.account;
 
 import io.unidatum.exchange.gateway.core.history.AccountTable;
+import io.unidatum.exchange.gateway.core.history.BoundQuery;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
-import io.unidatum.exchange.gateway.core.history.Query;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -58,7 +58,7 @@ final class StoredFunds {
     static List<Funding> read(final Connection connection, final Set<Long> accounts, final long after, final int limit)
             throws SQLException {
         final Array ids = connection.createArrayOf("bigint", accounts.toArray());
-        final Query query = new Query(connection, FUNDS).with(ids, after);
+        final BoundQuery query = new BoundQuery(connection, FUNDS).with(ids, after);
         for (int part = 0; part < PARTS; part++) {
             query.with(limit);
         }

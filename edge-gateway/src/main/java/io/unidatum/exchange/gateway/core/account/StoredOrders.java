@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.account;
 
+import io.unidatum.exchange.gateway.core.history.BoundQuery;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
-import io.unidatum.exchange.gateway.core.history.Query;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -73,7 +73,7 @@ final class StoredOrders {
         }
         final Map<Long, OrderAsOf> orders = new HashMap<>();
         final Object[] ids = steps.stream().map(OrderStep::orderId).distinct().toArray();
-        final Query query = new Query(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
+        final BoundQuery query = new BoundQuery(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
         for (int i = 0; i < SEQUENCES; i++) {
             query.with(after);
         }

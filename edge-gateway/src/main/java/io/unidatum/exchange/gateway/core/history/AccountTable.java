@@ -52,7 +52,7 @@ public enum AccountTable {
      *
      * @param columns the select list, in which {@code r} refers to this table and {@code a} to the assets table.
      */
-    Query page(final Connection connection, final String columns, final List<Long> accounts, final Span span)
+    BoundQuery page(final Connection connection, final String columns, final List<Long> accounts, final Span span)
             throws SQLException {
         final String sql = "SELECT " + columns + " FROM unnest(?) AS owner (id) CROSS JOIN LATERAL ("
                 + "SELECT * FROM $table WHERE $account = ANY (ARRAY[owner.id]) AND $id >= ? AND $id < ?"
@@ -60,7 +60,7 @@ public enum AccountTable {
                 + (span.beforeNs() < Long.MAX_VALUE ? " AND $id < " + firstId(time, "?::timestamptz") : "")
                 + " ORDER BY $account$way, $id$way LIMIT ?) r"
                 + " JOIN assets a USING (asset_id) ORDER BY r.$id$way LIMIT ?";
-        return new Query(connection, named(sql).replace("$way", span.oldestFirst() ? "" : " DESC"))
+        return new BoundQuery(connection, named(sql).replace("$way", span.oldestFirst() ? "" : " DESC"))
                 .with(connection.createArrayOf("bigint", accounts.toArray()), span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(span.limit() + 1, span.limit() + 1);

@@ -49,7 +49,7 @@ public final class ArchivedPeriods {
         if (!LedgerSchema.hasArchive(connection)) {
             return NONE;
         }
-        return new ArchivedPeriods(new Query(connection, PERIODS)
+        return new ArchivedPeriods(new BoundQuery(connection, PERIODS)
                 .with(account)
                 .list(row -> new Period(
                         OrderRows.epochNs(row, "from_time"),

@@ -31,7 +31,7 @@ final class BackfillRows {
     static List<OrderBackfill> read(final Connection connection, final List<Long> orderIds) throws SQLException {
         // Most open orders have never traded, so search the trades only for those that have.
         final Map<Long, List<FillView>> fills = new HashMap<>();
-        final List<OrderBackfill> orders = new Query(connection, ORDERS)
+        final List<OrderBackfill> orders = new BoundQuery(connection, ORDERS)
                 .with(connection.createArrayOf("bigint", orderIds.toArray()))
                 .list(rows -> new OrderBackfill(
                         rows.getLong("order_id"),
@@ -44,7 +44,7 @@ final class BackfillRows {
         if (!fills.isEmpty()) {
             final Array traded =
                     connection.createArrayOf("bigint", fills.keySet().toArray());
-            new Query(connection, FILLS).with(traded).each(rows -> {
+            new BoundQuery(connection, FILLS).with(traded).each(rows -> {
                 final long orderId = rows.getLong("order_id");
                 fills.get(orderId).add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
             });

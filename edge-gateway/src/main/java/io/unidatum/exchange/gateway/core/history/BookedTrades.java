@@ -104,7 +104,7 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
         final String sql = side.replace("$role", "maker") + "UNION " + side.replace("$role", "taker")
                 + "ORDER BY trade_id$way LIMIT ?";
         return MergedRanges.read(span, limit, Trade::id, (part, rowsPerRange) -> {
-            final Query query = query(sql, part);
+            final BoundQuery query = query(sql, part);
             for (int role = 0; role < 2; role++) {
                 query.with(first)
                         .with(part.fromId(), part.beforeId())
@@ -147,8 +147,8 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
                 .list(Trade::of);
     }
 
-    private Query query(final String sql, final Span span) {
-        return new Query(
+    private BoundQuery query(final String sql, final Span span) {
+        return new BoundQuery(
                 connection,
                 sql.replace("$time", TimeBounds.condition("traded_at", span))
                         .replace("$nullsFirst", LedgerSchema.nullsFirst(span))
@@ -157,7 +157,7 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
 
     /** Returns the markets that have the asset in one of the given columns. */
     private Set<Long> markets(final String columns) throws SQLException {
-        return Set.copyOf(new Query(connection, MARKETS.replace("$assets", columns))
+        return Set.copyOf(new BoundQuery(connection, MARKETS.replace("$assets", columns))
                 .with(asset)
                 .list(row -> row.getLong(1)));
     }

@@ -126,7 +126,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         if (longest == 1) {
             return new Period(1, 0);
         }
-        return new Query(connection, PERIOD)
+        return new BoundQuery(connection, PERIOD)
                 .with(longest, longest)
                 .first(
                         row -> new Period(row.getInt("minutes"), Math.max(0, OrderRows.epochNs(row, "summed_until"))),
@@ -169,8 +169,8 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         return query(connection, LAST_BEFORE).with(TimeBounds.time(minuteNs)).first(row -> row.getLong(1), 0L);
     }
 
-    private Query query(final Connection connection, final String sql) {
-        return new Query(connection, sql).with(Integer.toUnsignedLong(instrumentId));
+    private BoundQuery query(final Connection connection, final String sql) {
+        return new BoundQuery(connection, sql).with(Integer.toUnsignedLong(instrumentId));
     }
 
     private static BigInteger units(final ResultSet rows, final String column) throws SQLException {

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.core.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.core.market.FeedListener;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
@@ -85,7 +85,7 @@ public final class CandleStreams implements FeedListener {
     }
 
     @Override
-    public void on(final Market market, final FeedMessage message) {
+    public void on(final LiveMarket market, final FeedMessage message) {
         if (message instanceof FeedMessage.Trade trade) {
             of(trade.instrumentId()).values().forEach(stream -> stream.onTrade(trade));
         } else if (message instanceof FeedMessage.Restart restart) {

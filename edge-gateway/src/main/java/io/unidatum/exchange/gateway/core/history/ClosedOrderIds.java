@@ -109,7 +109,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
                 + (isNamed ? " AND client_order_id = ?" : " AND is_head")
                 + " ORDER BY " + order + " LIMIT ?";
-        return new Query(connection, sql)
+        return new BoundQuery(connection, sql)
                 .with(TradeRows.only(connection, filter.account()), span.fromId(), span.beforeId(), asOf, statuses())
                 .withTimes(span)
                 .withIf(filter.instrumentId() != 0, market())
@@ -128,11 +128,11 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
         final String sql = MEMBERS.replace("$groups", (byMarket ? GROUPS_OF_RANGES : "") + GROUPS_OF_ACCOUNT)
                 .replace("$time", TimeBounds.condition("created_at", days))
                 .replace("$way", span.oldestFirst() ? "" : " DESC");
-        final Query query = byMarket
+        final BoundQuery query = byMarket
                 ? overRanges(sql)
                         .with(filter.account(), span.fromId(), span.beforeId())
                         .withTimes(days)
-                : new Query(connection, sql);
+                : new BoundQuery(connection, sql);
         return query.with(TradeRows.only(connection, filter.account()))
                 .with(span.fromId() - OrderRows.GROUP_SPREAD, byMarket ? span.fromId() : span.beforeId())
                 .withTimes(days)
@@ -142,9 +142,9 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
     }
 
     /** Starts a query that can refer to {@code ranges}, the pairs of status and market that pass the filter. */
-    private Query overRanges(final String sql) throws SQLException {
+    private BoundQuery overRanges(final String sql) throws SQLException {
         final boolean hasMarket = filter.instrumentId() != 0;
-        return new Query(connection, (hasMarket ? ONE_MARKET : ALL_MARKETS) + sql)
+        return new BoundQuery(connection, (hasMarket ? ONE_MARKET : ALL_MARKETS) + sql)
                 .with(statuses(), hasMarket ? market() : filter.account());
     }
 

@@ -31,7 +31,7 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
               AND a.name = coalesce(?, a.name)""";
 
     static DerivedEntries now(final Connection connection) throws SQLException {
-        return new Query(connection, EXTENT)
+        return new BoundQuery(connection, EXTENT)
                 .first(
                         row -> new DerivedEntries(row.getLong(1), row.getLong(2), row.getLong(3)),
                         new DerivedEntries(0, 0, 0));
@@ -63,7 +63,7 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
                 "bigint", trades.stream().map(BookedTrades.Trade::id).toArray());
         final LongSummaryStatistics times =
                 trades.stream().mapToLong(BookedTrades.Trade::timeNs).summaryStatistics();
-        return new Query(connection, ENTRIES)
+        return new BoundQuery(connection, ENTRIES)
                 .with(owners, ids, TimeBounds.time(times.getMin()), TimeBounds.time(times.getMax()), owners, asset)
                 .list(DerivedEntries::entry);
     }
@@ -83,7 +83,7 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
     }
 
     private static long firstTradeFrom(final Connection connection, final long first) throws SQLException {
-        return new Query(connection, "SELECT last_trade_until(?) + 1")
+        return new BoundQuery(connection, "SELECT last_trade_until(?) + 1")
                 .with(first - 1)
                 .first(row -> row.getLong(1), 0L);
     }

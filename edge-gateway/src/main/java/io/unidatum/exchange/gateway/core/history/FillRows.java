@@ -38,7 +38,7 @@ public final class FillRows {
                 "bigint", owners(connection, accounts, filter).toArray());
         final int count = span.limit() + SPARE;
         return MergedRanges.read(span, count, Fill::tradeId, (part, rowsPerRange) -> {
-            final Query query = new Query(connection, sql).with(owners);
+            final BoundQuery query = new BoundQuery(connection, sql).with(owners);
             for (int side = 0; side < 2; side++) {
                 query.with(part.fromId(), part.beforeId())
                         .withTimes(part)
@@ -60,7 +60,7 @@ public final class FillRows {
             return accounts;
         }
         final String sql = "SELECT account_id FROM orders WHERE order_id = ? AND ? IN (0, instrument_id)";
-        final long owner = new Query(connection, sql)
+        final long owner = new BoundQuery(connection, sql)
                 .with(filter.orderId(), Integer.toUnsignedLong(filter.instrumentId()))
                 .first(row -> row.getLong(1), 0L);
         return accounts.contains(owner) ? List.of(owner) : List.of();

@@ -122,7 +122,7 @@ public final class LedgerRows {
                 .replace("$order", span.oldestFirst() ? "" : "DESC")
                 .replace("$time", TimeBounds.condition("booked_at", span));
         final int limit = span.limit() + MAX_OF_ONE_EVENT;
-        return new Query(connection, sql)
+        return new BoundQuery(connection, sql)
                 .with(accounts, span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(rowsPerRange, asset, asset, limit)
@@ -171,7 +171,7 @@ public final class LedgerRows {
         final String sides = side.replace("$role", "maker") + "UNION " + side.replace("$role", "taker");
         final Array accounts = connection.createArrayOf(
                 "bigint", rows.stream().map(LedgerEntry::account).distinct().toArray());
-        final Query query = new Query(connection, CAUSES.replace("$trades", sides)).with(asset);
+        final BoundQuery query = new BoundQuery(connection, CAUSES.replace("$trades", sides)).with(asset);
         for (int role = 0; role < 2; role++) {
             query.with(accounts, trades.fromId(), trades.beforeId()).withTimes(trades);
         }

@@ -9,7 +9,7 @@ final class LedgerSchema {
     private LedgerSchema() {}
 
     static boolean hasArchive(final Connection connection) throws SQLException {
-        return new Query(connection, "SELECT to_regclass('archive_periods') IS NOT NULL")
+        return new BoundQuery(connection, "SELECT to_regclass('archive_periods') IS NOT NULL")
                 .first(row -> row.getBoolean(1), false);
     }
 
@@ -20,7 +20,7 @@ final class LedgerSchema {
 
     /** Whether the background build of an index has finished. */
     static boolean hasIndex(final Connection connection, final String name) throws SQLException {
-        return new Query(connection, "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(?)")
+        return new BoundQuery(connection, "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(?)")
                 .with(name)
                 .first(row -> row.getBoolean(1), false);
     }

@@ -61,11 +61,11 @@ public final class OrderRows {
         }
         final String sql = ORDERS + " WHERE order_id = ANY (?) ORDER BY order_id"
                 + (filter.span().oldestFirst() ? "" : " DESC");
-        return read(connection, new Query(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
+        return read(connection, new BoundQuery(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
     }
 
     /** Reads rows of {@link #ORDERS}, and the fills of the orders. */
-    List<OrderRecord> read(final Connection connection, final Query query) throws SQLException {
+    List<OrderRecord> read(final Connection connection, final BoundQuery query) throws SQLException {
         final List<Long> ids = new ArrayList<>();
         final List<OrderRecord> orders = new ArrayList<>();
         final Map<Long, List<Fill>> fills = new HashMap<>();
@@ -102,7 +102,7 @@ public final class OrderRows {
     static void readFills(final Connection connection, final List<Long> ids, final Map<Long, List<Fill>> fills)
             throws SQLException {
         final Array array = connection.createArrayOf("bigint", ids.toArray());
-        new Query(connection, FILLS).with(array, array).each(rows -> {
+        new BoundQuery(connection, FILLS).with(array, array).each(rows -> {
             addFill(fills.get(rows.getLong("maker_order_id")), rows, true);
             addFill(fills.get(rows.getLong("taker_order_id")), rows, false);
         });

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.market.FeedListener;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import java.util.LinkedHashSet;
@@ -35,7 +35,7 @@ public final class SnapshotTrades implements FeedListener {
     }
 
     @Override
-    public void on(final Market market, final FeedMessage message) {
+    public void on(final LiveMarket market, final FeedMessage message) {
         if (message instanceof FeedMessage.Restart restart && restart.lastPrice() != 0) {
             waiting.add(restart.instrumentId());
             failures = 0;

@@ -27,7 +27,7 @@ final class TradeRows {
     static List<FeedMessage.Trade> read(
             final Connection connection, final int instrumentId, final long lastSequence, final int limit)
             throws SQLException {
-        return new Query(connection, LAST)
+        return new BoundQuery(connection, LAST)
                 .with(only(connection, Integer.toUnsignedLong(instrumentId)), lastSequence, limit)
                 .list(rows -> trade(instrumentId, rows));
     }
@@ -43,7 +43,7 @@ final class TradeRows {
         final Span span = TimedTable.TRADES.bounded(connection, requested);
         final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + TimeBounds.condition("traded_at", span)
                 + (span.oldestFirst() ? OLDEST_FIRST : NEWEST_FIRST);
-        return new Query(connection, sql)
+        return new BoundQuery(connection, sql)
                 .with(only(connection, Integer.toUnsignedLong(instrumentId)), span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(span.limit() + 1)

@@ -32,7 +32,7 @@ final class BookGroup {
         return members.isEmpty() && followers.isEmpty();
     }
 
-    void publish(final Market market) {
+    void publish(final LiveMarket market) {
         final MarketBook book = market.book();
         if (book.sequence() == sequence) {
             return;
@@ -58,7 +58,7 @@ final class BookGroup {
         followers.forEach(follower -> follower.onBook(bidSide, askSide, sequence));
     }
 
-    MarketMessage snapshot(final Market market) {
+    MarketMessage snapshot(final LiveMarket market) {
         return new MarketMessage(() -> MarketJson.bookSnapshot(market, bids, asks, sequence), () -> {
             final List<BookEntry> levels = BookEntry.of(bids, asks);
             return MarketSbe.levels(market, BookChange.SNAPSHOT, levels, levels);

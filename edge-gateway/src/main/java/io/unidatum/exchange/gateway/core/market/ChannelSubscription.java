@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** A subscription to one channel of one market. */
 class ChannelSubscription extends Subscription {
     private final Channel channel;
-    private final Market market;
+    private final LiveMarket market;
     private final int depth;
     private final JsonNode id;
 
     ChannelSubscription(
             final MarketListener listener,
             final Channel channel,
-            final Market market,
+            final LiveMarket market,
             final int depth,
             final JsonNode id) {
         super(listener);
@@ -36,7 +36,7 @@ class ChannelSubscription extends Subscription {
         return id;
     }
 
-    Market market() {
+    LiveMarket market() {
         return market;
     }
 

@@ -24,7 +24,7 @@ final class CompleteFeed implements BacklogBudget.Holder {
     private final MarketMessage[] sharedPages = new MarketMessage[SHARED_PAGES];
     private final Set<CompleteSubscription> members = new LinkedHashSet<>();
     private final List<Update> updates = new ArrayList<>();
-    private final Market market;
+    private final LiveMarket market;
     private final OrderSource source;
     private final BacklogBudget budget;
     private List<OrderEvent> events = new ArrayList<>();
@@ -45,7 +45,7 @@ final class CompleteFeed implements BacklogBudget.Holder {
 
     private record Update(MarketMessage message, int weight) {}
 
-    CompleteFeed(final Market market, final OrderSource source, final BacklogBudget budget) {
+    CompleteFeed(final LiveMarket market, final OrderSource source, final BacklogBudget budget) {
         this.market = market;
         this.source = source;
         this.budget = budget;

@@ -13,7 +13,7 @@ final class CompleteSubscription extends ChannelSubscription {
     /** The number of the snapshot's pages that have yet to be sent. */
     int pagesLeft;
 
-    CompleteSubscription(final MarketListener listener, final Market market, final JsonNode id) {
+    CompleteSubscription(final MarketListener listener, final LiveMarket market, final JsonNode id) {
         super(listener, Channel.LEVEL3_COMPLETE, market, 0, id);
     }
 

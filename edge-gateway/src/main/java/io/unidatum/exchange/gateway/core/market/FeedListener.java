@@ -4,7 +4,7 @@ package io.unidatum.exchange.gateway.core.market;
 @FunctionalInterface
 public interface FeedListener {
     /** Called after a message has been applied to its market. */
-    void on(Market market, FeedMessage message);
+    void on(LiveMarket market, FeedMessage message);
 
     /** Called after the last message of a batch. */
     default void onBatchEnd() {}

@@ -21,7 +21,7 @@ final class Level3Book {
 
     private final Set<ChannelSubscription> members = new LinkedHashSet<>();
     private final EntryChecksum checksum = new EntryChecksum();
-    private final Market market;
+    private final LiveMarket market;
     private final OrderSource source;
     private InstrumentStatus status;
     private boolean isRequested;
@@ -32,7 +32,7 @@ final class Level3Book {
     private long sequence;
     private long timeNs;
 
-    Level3Book(final Market market, final OrderSource source) {
+    Level3Book(final LiveMarket market, final OrderSource source) {
         this.market = market;
         this.source = source;
     }

@@ -5,6 +5,6 @@ public interface MarketFollower {
     /** Called when the book has advanced to a sequence. The change may lie beyond the subscribed depth. */
     void onBook(SideChange bids, SideChange asks, long sequence);
 
-    /** Called when new trades are available from {@link Market#tradesAfter}. */
+    /** Called when new trades are available from {@link LiveMarket#tradesAfter}. */
     void onTrades();
 }

@@ -28,8 +28,8 @@ public final class MarketHub {
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketHub.class);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final Map<Integer, Market> markets = new HashMap<>();
-    private final Set<Market> changed = new LinkedHashSet<>();
+    private final Map<Integer, LiveMarket> markets = new HashMap<>();
+    private final Set<LiveMarket> changed = new LinkedHashSet<>();
     private final List<FeedListener> listeners = new ArrayList<>();
     private final BacklogBudget backlogs = new BacklogBudget();
     private final OrderSource orders;
@@ -90,14 +90,14 @@ public final class MarketHub {
                 apply(message);
             }
         }
-        changed.forEach(Market::publish);
+        changed.forEach(LiveMarket::publish);
         changed.clear();
         backlogs.enforce();
         listeners.forEach(FeedListener::onBatchEnd);
     }
 
     private void apply(final FeedMessage message) {
-        final Market market = market(message.instrumentId());
+        final LiveMarket market = market(message.instrumentId());
         if (message instanceof FeedMessage.Book && !market.isKnown()) {
             status = new Status(status.lastMessageNs(), status.journalSequence(), status.books() + 1);
         }
@@ -124,7 +124,7 @@ public final class MarketHub {
             final Instrument instrument,
             final int depth,
             final JsonNode id) {
-        final Market market = market(instrument);
+        final LiveMarket market = market(instrument);
         final ChannelSubscription subscription = channel == Channel.LEVEL3_COMPLETE
                 ? new CompleteSubscription(listener, market, id)
                 : new ChannelSubscription(listener, channel, market, market.servedDepth(depth), id);
@@ -149,7 +149,7 @@ public final class MarketHub {
      * @return the instrument sequence up to which trades may be missing, or 0 if none are.
      */
     public long lastUnknownTrade(final Instrument instrument, final int count) {
-        final Market market = market(instrument);
+        final LiveMarket market = market(instrument);
         return market.isKnown()
                 ? market.trades().lastUnknown(count, market.book().sequence())
                 : 0;
@@ -161,25 +161,25 @@ public final class MarketHub {
     }
 
     /** Returns a market, creating an empty one if necessary. */
-    public Market market(final int instrumentId) {
-        return markets.computeIfAbsent(instrumentId, id -> new Market(id, orders, backlogs));
+    public LiveMarket market(final int instrumentId) {
+        return markets.computeIfAbsent(instrumentId, id -> new LiveMarket(id, orders, backlogs));
     }
 
     /** Returns a market, or fails with 503 if its book has not been received yet. */
-    public Market require(final Instrument instrument) {
-        return require(instrument, Market::isKnown);
+    public LiveMarket require(final Instrument instrument) {
+        return require(instrument, LiveMarket::isKnown);
     }
 
     /** Returns a market, or fails with 503 if it does not have the data that is needed. */
-    Market require(final Instrument instrument, final Predicate<Market> hasData) {
-        final Market market = market(instrument);
+    LiveMarket require(final Instrument instrument, final Predicate<LiveMarket> hasData) {
+        final LiveMarket market = market(instrument);
         if (!hasData.test(market)) {
             throw ApiError.unavailable("MARKET_DATA_UNAVAILABLE", "no market data yet: try again in a moment");
         }
         return market;
     }
 
-    Market market(final Instrument instrument) {
+    LiveMarket market(final Instrument instrument) {
         return market(instrument.instrumentId()).named(instrument.symbol());
     }
 }

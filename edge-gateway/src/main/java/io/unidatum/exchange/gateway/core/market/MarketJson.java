@@ -15,7 +15,7 @@ public final class MarketJson {
     private MarketJson() {}
 
     static ObjectNode book(
-            final Market market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final ObjectNode json) {
+            final LiveMarket market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final ObjectNode json) {
         json.put("symbol", market.symbol());
         json.set("bids", levels(bids));
         json.set("asks", levels(asks));
@@ -25,14 +25,14 @@ public final class MarketJson {
     }
 
     static String bookSnapshot(
-            final Market market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final long sequence) {
+            final LiveMarket market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final long sequence) {
         final ObjectNode json =
                 message(Channel.ORDERBOOK, true).put("sequence", sequence).put("checksum", BookChecksum.of(bids, asks));
         return Json.text(book(market, bids, asks, json));
     }
 
     static String bookUpdate(
-            final Market market,
+            final LiveMarket market,
             final FeedMessage.Levels bids,
             final FeedMessage.Levels asks,
             final long previousSequence,
@@ -44,7 +44,7 @@ public final class MarketJson {
         return Json.text(book(market, bids, asks, json));
     }
 
-    static String level3(final Market market, final BookChange change) {
+    static String level3(final LiveMarket market, final BookChange change) {
         final ObjectNode json = message(Channel.LEVEL3, change.isSnapshot());
         if (!change.isSnapshot()) {
             json.put("previous_sequence", change.previousSequence());
@@ -64,7 +64,7 @@ public final class MarketJson {
         return Json.text(json.put("status", Instrument.name(change.status())).put("time", time(change.timeNs())));
     }
 
-    static String orderEvents(final Market market, final OrderUpdate update) {
+    static String orderEvents(final LiveMarket market, final OrderUpdate update) {
         final ObjectNode json =
                 message(Channel.LEVEL3_COMPLETE, update.isSnapshot()).put("partial", update.isPartial());
         if (!update.isSnapshot()) {
@@ -92,15 +92,15 @@ public final class MarketJson {
         json.put("sequence", event.sequence()).put("time", Times.text(event.timeNs()));
     }
 
-    static String trades(final Market market, final List<FeedMessage.Trade> trades, final boolean snapshot) {
+    static String trades(final LiveMarket market, final List<FeedMessage.Trade> trades, final boolean snapshot) {
         return trades(market, trades, message(Channel.TRADES, snapshot));
     }
 
-    static String tradesAfterGap(final Market market, final List<FeedMessage.Trade> trades, final long missingAfter) {
+    static String tradesAfterGap(final LiveMarket market, final List<FeedMessage.Trade> trades, final long missingAfter) {
         return trades(market, trades, message(Channel.TRADES, false).put("missing_after", missingAfter));
     }
 
-    private static String trades(final Market market, final List<FeedMessage.Trade> trades, final ObjectNode json) {
+    private static String trades(final LiveMarket market, final List<FeedMessage.Trade> trades, final ObjectNode json) {
         json.put("symbol", market.symbol());
         json.put(
                 "sequence", trades.isEmpty() ? 0 : trades.get(trades.size() - 1).sequence());
@@ -109,11 +109,11 @@ public final class MarketJson {
         return Json.text(json);
     }
 
-    static String ticker(final Market market, final boolean snapshot) {
+    static String ticker(final LiveMarket market, final boolean snapshot) {
         return Json.text(ticker(market, message(Channel.TICKER, snapshot)));
     }
 
-    static ObjectNode ticker(final Market market, final ObjectNode json) {
+    static ObjectNode ticker(final LiveMarket market, final ObjectNode json) {
         final FeedMessage.Ticker ticker = market.ticker();
         json.put("symbol", market.symbol());
         json.put("bid", price(ticker.bestBid()));
@@ -135,7 +135,7 @@ public final class MarketJson {
         return json;
     }
 
-    static ObjectNode bestPrices(final Market market) {
+    static ObjectNode bestPrices(final LiveMarket market) {
         final FeedMessage.Levels bid = market.book().bids().top(1);
         final FeedMessage.Levels ask = market.book().asks().top(1);
         return Json.object()

@@ -20,7 +20,7 @@ public final class MarketResponses {
 
     /** Renders a book up to the given depth. */
     public ObjectNode book(final Instrument instrument, final int depth) {
-        final Market market = hub.require(instrument);
+        final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object();
         MarketJson.book(
                 market, market.book().bids().top(depth), market.book().asks().top(depth), json);
@@ -30,7 +30,7 @@ public final class MarketResponses {
 
     /** Renders the latest trades, newest first. */
     public ObjectNode trades(final Instrument instrument, final int limit) {
-        final Market market = hub.require(instrument);
+        final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
         final ArrayNode list = json.putArray("trades");
         market.latestTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
@@ -40,26 +40,26 @@ public final class MarketResponses {
 
     /** Renders the 24-hour ticker. */
     public ObjectNode ticker(final Instrument instrument) {
-        return mark(MarketJson.ticker(hub.require(instrument, Market::hasTicker), Json.object()), true);
+        return mark(MarketJson.ticker(hub.require(instrument, LiveMarket::hasTicker), Json.object()), true);
     }
 
     /** Renders the tickers of several markets, omitting those without data. */
     public ArrayNode tickers(final List<Instrument> instruments) {
-        return known(instruments, Market::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
+        return known(instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
     }
 
     /** Renders the best bid and ask of several markets, omitting those without data. */
     public ArrayNode bestPrices(final List<Instrument> instruments) {
-        return known(instruments, Market::isKnown, market -> mark(MarketJson.bestPrices(market), false));
+        return known(instruments, LiveMarket::isKnown, market -> mark(MarketJson.bestPrices(market), false));
     }
 
     private ArrayNode known(
             final List<Instrument> instruments,
-            final Predicate<Market> hasData,
-            final Function<Market, ObjectNode> toJson) {
+            final Predicate<LiveMarket> hasData,
+            final Function<LiveMarket, ObjectNode> toJson) {
         final ArrayNode list = Json.array();
         for (final Instrument instrument : instruments) {
-            final Market market = hub.market(instrument);
+            final LiveMarket market = hub.market(instrument);
             if (hasData.test(market)) {
                 list.add(toJson.apply(market));
             }
@@ -69,7 +69,7 @@ public final class MarketResponses {
 
     /** Renders the indicative auction result. Price and volume are null outside an auction. */
     public ObjectNode auction(final Instrument instrument) {
-        final Market market = hub.require(instrument);
+        final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
         json.put("status", Instrument.name(market.book().status()));
         json.put("until", instrument.statusUntilNs() == 0 ? null : Times.text(instrument.statusUntilNs()));

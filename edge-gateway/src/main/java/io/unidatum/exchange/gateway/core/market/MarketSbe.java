@@ -52,7 +52,7 @@ public final class MarketSbe {
 
     /** Encodes a snapshot or update of levels. The checksum is computed over {@code all}. */
     static byte[] levels(
-            final Market market,
+            final LiveMarket market,
             final long previousSequence,
             final List<BookEntry> changed,
             final List<BookEntry> all) {
@@ -66,7 +66,7 @@ public final class MarketSbe {
                         previousSequence, book.sequence(), book.timeNs(), book.status(), checksum.value(), changed));
     }
 
-    static byte[] book(final Market market, final Channel channel, final BookChange change) {
+    static byte[] book(final LiveMarket market, final Channel channel, final BookChange change) {
         final BookEncoder book = new BookEncoder()
                 .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
                 .symbol(market.symbol())
@@ -90,7 +90,7 @@ public final class MarketSbe {
         return frame(book);
     }
 
-    static byte[] orderEvents(final Market market, final OrderUpdate update) {
+    static byte[] orderEvents(final LiveMarket market, final OrderUpdate update) {
         final OrderEventsEncoder message = new OrderEventsEncoder()
                 .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())
                 .symbol(market.symbol())
@@ -131,7 +131,7 @@ public final class MarketSbe {
     }
 
     static byte[] trades(
-            final Market market,
+            final LiveMarket market,
             final List<FeedMessage.Trade> trades,
             final boolean isSnapshot,
             final long missingAfter) {
@@ -154,7 +154,7 @@ public final class MarketSbe {
         return frame(message);
     }
 
-    static byte[] ticker(final Market market) {
+    static byte[] ticker(final LiveMarket market) {
         final FeedMessage.Ticker ticker = market.ticker();
         return frame(new TickerEncoder()
                 .wrapAndApplyHeader(new ExpandableArrayBuffer(), START, new MessageHeaderEncoder())

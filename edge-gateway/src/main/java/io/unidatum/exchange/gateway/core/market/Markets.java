@@ -12,20 +12,20 @@ import java.util.function.Predicate;
 /** Gives any thread access to the market hub by running queries on its event loop. */
 public record Markets(MarketHub hub, Executor loop) {
     /** Queries a market. Fails with 503 if its book has not been received yet. */
-    public <T> CompletableFuture<T> query(final Instrument instrument, final Function<Market, T> query) {
+    public <T> CompletableFuture<T> query(final Instrument instrument, final Function<LiveMarket, T> query) {
         return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
     /** Queries several markets, omitting those that lack the data. Fails with 503 if all do. */
     public <T> CompletableFuture<List<T>> queryAll(
             final List<Instrument> instruments,
-            final Predicate<Market> hasData,
-            final BiFunction<Instrument, Market, T> query) {
+            final Predicate<LiveMarket> hasData,
+            final BiFunction<Instrument, LiveMarket, T> query) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     final List<T> responses = new ArrayList<>();
                     for (final Instrument instrument : instruments) {
-                        final Market market = hub.market(instrument.instrumentId());
+                        final LiveMarket market = hub.market(instrument.instrumentId());
                         if (hasData.test(market)) {
                             responses.add(query.apply(instrument, market));
                         }

@@ -22,7 +22,7 @@ record OrderUpdate(
         return previousSequence == BookChange.SNAPSHOT;
     }
 
-    MarketMessage toMessage(final Market market) {
+    MarketMessage toMessage(final LiveMarket market) {
         return new MarketMessage(() -> MarketJson.orderEvents(market, this), () -> MarketSbe.orderEvents(market, this));
     }
 }

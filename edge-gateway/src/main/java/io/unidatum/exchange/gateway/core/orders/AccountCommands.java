@@ -54,10 +54,10 @@ public final class AccountCommands {
     /** Cancels open orders. Instrument id 0 matches all instruments, and side NULL_VAL matches both sides. */
     public CompletableFuture<Receipt> massCancel(
             final CommandOrigin origin, final int instrumentId, final Side side, final boolean withSubAccounts) {
-        final Command.Header header = sender.header(origin, Access.CANCEL, 0);
+        final EncodedCommand.Header header = sender.header(origin, Access.CANCEL, 0);
         return withSubAccounts
-                ? send(Command.firmMassCancel(header, instrumentId, side), RejectTable::ofFirm)
-                : send(Command.massCancel(header, instrumentId, side));
+                ? send(EncodedCommand.firmMassCancel(header, instrumentId, side), RejectTable::ofFirm)
+                : send(EncodedCommand.massCancel(header, instrumentId, side));
     }
 
     /** Returns the number of orders that a mass cancel removed, which equals its event count. */
@@ -67,10 +67,10 @@ public final class AccountCommands {
 
     /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
-        final Command.Header header = quote.levels().isEmpty()
+        final EncodedCommand.Header header = quote.levels().isEmpty()
                 ? sender.header(origin, Access.CANCEL, 0)
                 : sender.header(origin, Access.TRADE, 1);
-        return execute(Command.massQuote(header, quote), reason -> quoteReject(reason, quote))
+        return execute(EncodedCommand.massQuote(header, quote), reason -> quoteReject(reason, quote))
                 .thenCompose(outcome ->
                         levelResults(quote, outcome).thenCompose(results -> withOpenQuotes(quote, outcome, results)));
     }
@@ -112,7 +112,7 @@ public final class AccountCommands {
 
     /** Blocks the account and cancels all its orders. The reason is up to 64 characters of printable ASCII. */
     public CompletableFuture<Receipt> killSwitch(final CommandOrigin origin, final String reason) {
-        return send(Command.killSwitch(sender.header(origin, Access.CANCEL, 0), reason));
+        return send(EncodedCommand.killSwitch(sender.header(origin, Access.CANCEL, 0), reason));
     }
 
     /**
@@ -122,7 +122,7 @@ public final class AccountCommands {
     public CompletableFuture<Receipt> withdraw(
             final CommandOrigin origin, final int assetId, final WithdrawalRequest withdrawal) {
         return send(
-                Command.withdrawal(sender.header(origin, Access.WITHDRAW, 1), assetId, withdrawal),
+                EncodedCommand.withdrawal(sender.header(origin, Access.WITHDRAW, 1), assetId, withdrawal),
                 RejectTable::ofWithdrawal);
     }
 
@@ -133,10 +133,10 @@ public final class AccountCommands {
      */
     public CompletableFuture<Receipt> deadManTimer(
             final CommandOrigin origin, final long timeoutNs, final boolean withSubAccounts) {
-        final Command.Header header = sender.header(origin, Access.CANCEL, 0);
+        final EncodedCommand.Header header = sender.header(origin, Access.CANCEL, 0);
         return withSubAccounts
-                ? send(Command.firmDeadManTimer(header, timeoutNs), RejectTable::ofFirm)
-                : send(Command.deadManTimer(header, timeoutNs));
+                ? send(EncodedCommand.firmDeadManTimer(header, timeoutNs), RejectTable::ofFirm)
+                : send(EncodedCommand.deadManTimer(header, timeoutNs));
     }
 
     /** The outcome of setting a market-maker protection, with the terms that now apply. */
@@ -146,14 +146,14 @@ public final class AccountCommands {
     public CompletableFuture<Protection> protect(
             final CommandOrigin origin, final Instrument instrument, final ObjectNode terms) {
         final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, terms);
-        return send(Command.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm)
+        return send(EncodedCommand.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm)
                 .thenApply(receipt -> new Protection(
                         AccountFacts.protection(protection, instrument.symbol(), receipt.timeNs()), receipt));
     }
 
     /** Renames a sub-account, or creates one if the id is 0. The receipt has its id. */
     public CompletableFuture<Receipt> subAccount(final CommandOrigin origin, final long subAccount, final String name) {
-        return send(Command.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
+        return send(EncodedCommand.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
     }
 
     /**
@@ -164,10 +164,10 @@ public final class AccountCommands {
             final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
         final CommandOrigin forSubAccount =
                 new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0).inTurn(origin.turn());
-        return send(Command.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
+        return send(EncodedCommand.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
     }
 
-    private Command.Header change(final long master, final CommandOrigin origin) {
+    private EncodedCommand.Header change(final long master, final CommandOrigin origin) {
         if (!changes.tryAdmit(master, 1)) {
             throw ApiError.rateLimited("too many changes of sub-accounts a second: slow down", 1);
         }
@@ -177,7 +177,7 @@ public final class AccountCommands {
     /** Transfers funds within the origin's firm. Later reads of either account on this gateway reflect the transfer. */
     public CompletableFuture<Receipt> transfer(
             final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
-        return send(Command.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
+        return send(EncodedCommand.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
                 .thenApply(receipt -> {
                     readModel.expect(transfer.from(), receipt.sequence());
                     readModel.expect(transfer.to(), receipt.sequence());
@@ -188,20 +188,20 @@ public final class AccountCommands {
     /** Reports the state of a logical connection to the cluster. */
     public CompletableFuture<Receipt> connection(
             final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
-        return send(Command.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
+        return send(EncodedCommand.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
     }
 
     /** Sends a command. Later reads of the account on this gateway reflect its effects. */
-    private CompletableFuture<Receipt> send(final Command command) {
+    private CompletableFuture<Receipt> send(final EncodedCommand command) {
         return send(command, RejectTable::of);
     }
 
-    private CompletableFuture<Receipt> send(final Command command, final Function<RejectReason, ApiError> rejects) {
+    private CompletableFuture<Receipt> send(final EncodedCommand command, final Function<RejectReason, ApiError> rejects) {
         return execute(command, rejects).thenApply(Receipt::of);
     }
 
     private CompletableFuture<CommandResult> execute(
-            final Command command, final Function<RejectReason, ApiError> rejects) {
+            final EncodedCommand command, final Function<RejectReason, ApiError> rejects) {
         return sender.send(command, null).thenApply(result -> {
             if (!result.accepted()) {
                 throw rejects.apply(result.rejectReason()).exception();

@@ -38,7 +38,7 @@ public final class CommandSender {
     private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final ClusterClient client;
-    private final Admission admission;
+    private final OrderAdmission admission;
     private final RiskReserve reserve;
     private final long timeoutNs;
     private final long leaderTimeoutNs;
@@ -55,7 +55,7 @@ public final class CommandSender {
      */
     public CommandSender(
             final ClusterClient client,
-            final Admission admission,
+            final OrderAdmission admission,
             final RiskReserve reserve,
             final Duration timeout,
             final Duration leaderTimeout,
@@ -76,14 +76,14 @@ public final class CommandSender {
      * @param orders the number of orders to charge to the rate limit.
      * @throws ApiException if its caller may not send it.
      */
-    Command.Header header(final CommandOrigin origin, final Access access, final int orders) {
+    EncodedCommand.Header header(final CommandOrigin origin, final Access access, final int orders) {
         return header(origin, access, orders, origin.requestId().fingerprint());
     }
 
     /** Admits a batch and returns its header. The fingerprint covers the request ids of its orders. */
-    Command.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+    EncodedCommand.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         admission.admit(origin, access, orders, fingerprint);
-        return new Command.Header(
+        return new EncodedCommand.Header(
                 origin,
                 origin.isReplayOnly()
                         ? ValidUntil.REPLAY_ONLY
@@ -105,11 +105,11 @@ public final class CommandSender {
      * @param clientOrderId included in an IN_DOUBT error; may be null or empty.
      * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
      */
-    CompletableFuture<CommandResult> send(final Command command, final String clientOrderId) {
+    CompletableFuture<CommandResult> send(final EncodedCommand command, final String clientOrderId) {
         return command.turn().send(() -> submit(command, clientOrderId));
     }
 
-    private CompletableFuture<CommandResult> submit(final Command command, final String clientOrderId) {
+    private CompletableFuture<CommandResult> submit(final EncodedCommand command, final String clientOrderId) {
         if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.failedFuture(
                     RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
@@ -127,9 +127,9 @@ public final class CommandSender {
     /**
      * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
      */
-    CompletableFuture<OrderVerdict> test(final Caller caller, final Function<Command.Header, Command> encoding) {
-        final Command.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
-        final Command command = encoding.apply(header);
+    CompletableFuture<OrderVerdict> test(final Caller caller, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
+        final EncodedCommand.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
+        final EncodedCommand command = encoding.apply(header);
         if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
         }
@@ -139,7 +139,7 @@ public final class CommandSender {
         if (needsReserve(1)) {
             return CompletableFuture.failedFuture(overloaded());
         }
-        final Command test = Command.test(header, command);
+        final EncodedCommand test = EncodedCommand.test(header, command);
         return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
             // A test order has no effect, so a missing response is reported as a plain failure rather than as IN_DOUBT.
             throw isConnected() ? overloaded() : noLeader();
@@ -149,7 +149,7 @@ public final class CommandSender {
     /**
      * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
      */
-    List<CompletableFuture<CommandResult>> sendAll(final List<Command> commands) {
+    List<CompletableFuture<CommandResult>> sendAll(final List<EncodedCommand> commands) {
         final CompletableFuture<List<CompletableFuture<CommandResult>>> sent =
                 commands.get(0).turn().send(() -> CompletableFuture.completedFuture(submitAll(commands)));
         return IntStream.range(0, commands.size())
@@ -157,7 +157,7 @@ public final class CommandSender {
                 .toList();
     }
 
-    private List<CompletableFuture<CommandResult>> submitAll(final List<Command> commands) {
+    private List<CompletableFuture<CommandResult>> submitAll(final List<EncodedCommand> commands) {
         if (commands.stream().anyMatch(command -> minNotional.refuses(command.buffer(), 0))) {
             return commands.stream().map(command -> submit(command, null)).toList();
         }
@@ -175,7 +175,7 @@ public final class CommandSender {
         } else {
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[length]);
             int offset = 0;
-            for (final Command command : commands) {
+            for (final EncodedCommand command : commands) {
                 buffer.putBytes(offset, command.buffer(), 0, command.length());
                 offset += command.length();
             }
@@ -200,7 +200,7 @@ public final class CommandSender {
      * @param listeners the first {@code count} elements receive the outcomes.
      * @return null if the commands were submitted, otherwise the reason why none was.
      */
-    public Admission.Refusal send(
+    public OrderAdmission.Refusal send(
             final Caller caller,
             final DirectBuffer commands,
             final int offset,
@@ -210,7 +210,7 @@ public final class CommandSender {
             final CommandListener[] listeners,
             final int count) {
         final boolean reducesRisk = count == 1 ? RiskReduction.appliesTo(commands, offset) : orders == 0;
-        final Admission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
+        final OrderAdmission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
         if (refusal != null) {
             return refusal;
         }
@@ -226,7 +226,7 @@ public final class CommandSender {
                         length,
                         lifeNs,
                         Arrays.copyOf(listeners, count));
-        return isSent ? null : Admission.Refusal.OVERLOADED;
+        return isSent ? null : OrderAdmission.Refusal.OVERLOADED;
     }
 
     /** Hands a command to the cluster client. Returns false if the window has no room for it. */

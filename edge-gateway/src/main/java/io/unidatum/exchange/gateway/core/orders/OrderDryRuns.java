@@ -28,8 +28,8 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
         return verdict(
                         caller,
                         header -> exits.isEmpty()
-                                ? Command.newOrder(header, order)
-                                : Command.list(header, new OrderListRequest(ListType.BRACKET, "", all)),
+                                ? EncodedCommand.newOrder(header, order)
+                                : EncodedCommand.list(header, new OrderListRequest(ListType.BRACKET, "", all)),
                         view -> estimate(view, caller, order, null)
                                 .withExits(exits)
                                 .verdict())
@@ -47,7 +47,7 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
     CompletableFuture<Void> checkReplacement(final Caller caller, final OrderRef old, final OrderSpec order) {
         return verdict(
                         caller,
-                        header -> Command.replace(header, new Cancellation(old, OrderStatus.NULL_VAL), order),
+                        header -> EncodedCommand.replace(header, new Cancellation(old, OrderStatus.NULL_VAL), order),
                         view -> estimateReplacement(view, caller, old, order))
                 .thenAccept(verdict -> {
                     if (verdict.rejectReason() != RejectReason.UNKNOWN_ORDER) {
@@ -62,7 +62,7 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
      */
     private CompletableFuture<OrderVerdict> verdict(
             final Caller caller,
-            final Function<Command.Header, Command> command,
+            final Function<EncodedCommand.Header, EncodedCommand> command,
             final Function<ExchangeView, OrderVerdict> estimate) {
         return sender.test(caller, command)
                 .thenCompose(verdict -> verdict.rejectReason() == RejectReason.MALFORMED && !sender.supportsReplace()

@@ -37,7 +37,7 @@ public final class OrderEntry {
 
     static final Duration VIEW_WAIT = Duration.ofSeconds(2);
 
-    private final Admission admission;
+    private final OrderAdmission admission;
     private final CommandSender sender;
     private final ReadModel readModel;
     private final OrderFinder orders;
@@ -46,7 +46,7 @@ public final class OrderEntry {
     private final InstrumentDirectory instruments;
 
     public OrderEntry(
-            final Admission admission,
+            final OrderAdmission admission,
             final CommandSender sender,
             final ReadModel readModel,
             final OrderFinder orders,
@@ -89,7 +89,7 @@ public final class OrderEntry {
 
     private CompletableFuture<CommandResult> send(final CommandOrigin origin, final OrderSpec order) {
         return sender.send(
-                Command.newOrder(sender.header(origin, Access.TRADE, 1), sendable(order)), order.clientOrderId());
+                EncodedCommand.newOrder(sender.header(origin, Access.TRADE, 1), sendable(order)), order.clientOrderId());
     }
 
     /** Whether the cluster itself rejects stops that would trigger at once. */
@@ -158,7 +158,7 @@ public final class OrderEntry {
     /** Sends a replacement. The future completes normally even if the cluster rejects it. */
     CompletableFuture<Submission> submit(final CommandOrigin origin, final Cancellation old, final OrderSpec order) {
         return sender.send(
-                        Command.replace(sender.header(origin, Access.TRADE, 1), old, sendable(order)),
+                        EncodedCommand.replace(sender.header(origin, Access.TRADE, 1), old, sendable(order)),
                         order.clientOrderId())
                 .thenApply(result -> new Submission(
                         Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
@@ -171,7 +171,7 @@ public final class OrderEntry {
 
     private CompletableFuture<Submission> submitPair(final CommandOrigin origin, final OrderListRequest pair) {
         return sender.send(
-                        Command.oco(sender.header(origin, Access.TRADE, 1), sendablePair(pair)),
+                        EncodedCommand.oco(sender.header(origin, Access.TRADE, 1), sendablePair(pair)),
                         pair.first().clientOrderId())
                 .thenApply(result -> new Submission(Receipt.of(result), () -> placedPair(pair, result)));
     }
@@ -193,7 +193,7 @@ public final class OrderEntry {
             return submitPair(origin, list);
         }
         return sender.send(
-                        Command.list(sender.header(origin, Access.TRADE, 1), list),
+                        EncodedCommand.list(sender.header(origin, Access.TRADE, 1), list),
                         list.first().clientOrderId())
                 .thenApply(result -> new Submission(Receipt.of(result), () -> placed(list, result)));
     }
@@ -213,7 +213,7 @@ public final class OrderEntry {
 
     /** Cancels an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderRef target) {
-        return sender.send(Command.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
+        return sender.send(EncodedCommand.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
                 .thenCompose(result -> changed(target, result));
     }
 
@@ -255,7 +255,7 @@ public final class OrderEntry {
     /** Amends an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> amend(
             final CommandOrigin origin, final OrderRef target, final AmendRequest terms) {
-        return sender.send(Command.amend(sender.header(origin, Access.TRADE, 1), target, terms), null)
+        return sender.send(EncodedCommand.amend(sender.header(origin, Access.TRADE, 1), target, terms), null)
                 .thenCompose(result -> changed(target, result));
     }
 
@@ -274,11 +274,11 @@ public final class OrderEntry {
                 .filter(i -> entries.get(i).isOrder())
                 .mapToLong(i -> origin.requestId().part(i).fingerprint())
                 .sum();
-        final Command.Header header =
+        final EncodedCommand.Header header =
                 sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count, fingerprint);
-        final List<Command> commands = new ArrayList<>(entries.size());
+        final List<EncodedCommand> commands = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
-            final Command command = encode(header.part(i), entries.get(i));
+            final EncodedCommand command = encode(header.part(i), entries.get(i));
             if (command != null) {
                 commands.add(command);
             }
@@ -309,18 +309,18 @@ public final class OrderEntry {
         }
     }
 
-    private static Command encode(final Command.Header header, final BatchEntry entry) {
+    private static EncodedCommand encode(final EncodedCommand.Header header, final BatchEntry entry) {
         if (entry instanceof BatchEntry.Place place) {
-            return Command.newOrder(header, place.order());
+            return EncodedCommand.newOrder(header, place.order());
         }
         if (entry instanceof BatchEntry.PlaceOco oco) {
-            return Command.oco(header, oco.orders());
+            return EncodedCommand.oco(header, oco.orders());
         }
         if (entry instanceof BatchEntry.Cancel cancel) {
-            return Command.cancel(header, cancel.target());
+            return EncodedCommand.cancel(header, cancel.target());
         }
         if (entry instanceof BatchEntry.Amend amend) {
-            return Command.amend(header, amend.target(), amend.terms());
+            return EncodedCommand.amend(header, amend.target(), amend.terms());
         }
         return null;
     }

@@ -59,11 +59,11 @@ public final class ReadModelAgent implements Agent {
     private final String publicKeyHex;
     private final ViewAge age;
     private final ManyToOneConcurrentLinkedQueue<Runnable> tasks = new ManyToOneConcurrentLinkedQueue<>();
-    private final ManyToOneConcurrentLinkedQueue<Query<?>> queue = new ManyToOneConcurrentLinkedQueue<>();
+    private final ManyToOneConcurrentLinkedQueue<ViewQuery<?>> queue = new ManyToOneConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> historyLost = new CompletableFuture<>();
     private final AtomicInteger queries = new AtomicInteger();
-    private final PriorityQueue<Query<?>> waiting =
-            new PriorityQueue<>(Comparator.comparingLong((Query<?> query) -> query.minSequence()));
+    private final PriorityQueue<ViewQuery<?>> waiting =
+            new PriorityQueue<>(Comparator.comparingLong((ViewQuery<?> query) -> query.minSequence()));
 
     private boolean isLoaded;
     private CompletableFuture<?> completion;
@@ -195,7 +195,7 @@ public final class ReadModelAgent implements Agent {
         }
         final CompletableFuture<T> result = new CompletableFuture<>();
         result.whenComplete((value, failure) -> queries.decrementAndGet());
-        queue.offer(new Query<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
+        queue.offer(new ViewQuery<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
         // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
         // one idle period later.
         if (minSequence <= sequence) {
@@ -262,7 +262,7 @@ public final class ReadModelAgent implements Agent {
             }
             return count;
         }
-        Query<?> query;
+        ViewQuery<?> query;
         while (count < QUERIES_PER_STEP && (query = queue.poll()) != null) {
             count++;
             waiting.add(query);
@@ -296,8 +296,8 @@ public final class ReadModelAgent implements Agent {
     }
 
     private void expire(final long nowNs) {
-        for (final Iterator<Query<?>> iterator = waiting.iterator(); iterator.hasNext(); ) {
-            final Query<?> query = iterator.next();
+        for (final Iterator<ViewQuery<?>> iterator = waiting.iterator(); iterator.hasNext(); ) {
+            final ViewQuery<?> query = iterator.next();
             if (nowNs - query.deadlineNs() >= 0) {
                 iterator.remove();
                 query.result()
@@ -320,7 +320,7 @@ public final class ReadModelAgent implements Agent {
     }
 
     private void failAll(final ApiException failure) {
-        Query<?> query;
+        ViewQuery<?> query;
         while ((query = queue.poll()) != null) {
             waiting.add(query);
         }

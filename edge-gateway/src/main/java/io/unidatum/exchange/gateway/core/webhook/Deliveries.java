@@ -138,13 +138,13 @@ public final class Deliveries {
             fail(connection, webhook, "its API key is no longer valid: resume it with another key", !mayBeNew);
             return;
         }
-        final AccountEvents.Page page = AccountEvents.read(connection, webhook, networks.get());
+        final UndeliveredEvents.Page page = UndeliveredEvents.read(connection, webhook, networks.get());
         Sql.change(connection, READ, page.position(), page.firstTrade(), webhook.id(), webhook.lease());
         final ArrayNode messages = Json.array();
         if (webhook.testId() != null) {
             messages.add(message(webhook, webhook.testId(), 0, body(webhook, "test", Times.now(), Json.object())));
         }
-        for (final AccountEvents.Event event : page.events()) {
+        for (final UndeliveredEvents.Event event : page.events()) {
             final ObjectNode body = body(webhook, event.type(), Times.text(event.timeNs()), event.data())
                     .put("sequence", event.sequence());
             messages.add(message(webhook, "evt_" + event.position(), event.position(), body));

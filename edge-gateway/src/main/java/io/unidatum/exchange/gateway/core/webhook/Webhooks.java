@@ -26,7 +26,7 @@ public final class Webhooks {
      * An SQL expression for the position just before a given sequence. It is capped at the end of the ledger, so that a
      * sequence that is too large cannot suppress future deliveries.
      */
-    private static final String POSITION = "2 * least(?, (" + AccountEvents.WRITTEN + ") + 1) - 1";
+    private static final String POSITION = "2 * least(?, (" + UndeliveredEvents.WRITTEN + ") + 1) - 1";
 
     private static final String INSERT = """
             INSERT INTO webhooks.endpoint (account_id, request_id, api_key_id, key_generation, url, events, position)

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.LevelResults;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.QuoteSummary;
@@ -276,7 +276,7 @@ final class BinaryCommandHandler {
             }
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
-        final Admission.Refusal refusal = sender.send(
+        final OrderAdmission.Refusal refusal = sender.send(
                 session.caller, buffer, first, offset + length - first, gate.orders(), gate.validUntil(), taken, count);
         if (refusal == null) {
             session.inFlight += count;

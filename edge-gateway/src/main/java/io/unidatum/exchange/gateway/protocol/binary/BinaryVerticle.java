@@ -61,12 +61,12 @@ public final class BinaryVerticle extends VerticleBase {
     private final SocketQuota pendingQuota;
     private final SocketQuota sessionQuota;
     private final EventStreams streams;
-    private final ClusterWatch cluster;
+    private final BinaryClusterWatch cluster;
     private final BinaryQueries queries;
     private final int maxOrdersPerSecond;
     private final BinaryCounters counters;
     private final BinaryCommandHandler commands;
-    private final LogonHandler logons;
+    private final BinaryLogonHandler logons;
     private final MarketDataSessions marketData;
     private final MessageEncoder messages = new MessageEncoder();
     private final SecureRandom random = new SecureRandom();
@@ -117,7 +117,7 @@ public final class BinaryVerticle extends VerticleBase {
         this.sessionQuota = channels.quota("binary", settings.maxSessions);
         final ReadModel readModel = parts.core().readModel();
         this.streams = new EventStreams(this, parts, settings.replayBytes);
-        this.cluster = new ClusterWatch(
+        this.cluster = new BinaryClusterWatch(
                 parts.hasCluster(), parts.sender()::silenceNs, () -> isCurrent(readModel), readModel::journalEnd);
         this.queries = new BinaryQueries(this, parts.core());
         this.maxOrdersPerSecond = maxOrdersPerSecond;
@@ -126,7 +126,7 @@ public final class BinaryVerticle extends VerticleBase {
                 new ResponseQueue(Math.max(1, windowSize / 2), () -> loop.runOnContext(done -> drain()));
         this.counters = new BinaryCounters(parts.metrics(), this::openSessions, responses::inFlight);
         this.commands = new BinaryCommandHandler(this, parts, responses, counters, settings.maxInFlight);
-        this.logons = new LogonHandler(this, parts, streams);
+        this.logons = new BinaryLogonHandler(this, parts, streams);
         this.marketData = new MarketDataSessions(this, parts.marketData(), settings.maxMarketDataSessions, channels);
     }
 

@@ -11,7 +11,6 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AccountRequests;
-import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.BatchEntry;
 import io.unidatum.exchange.gateway.core.orders.BatchParser;
@@ -19,6 +18,7 @@ import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.ExitParser;
 import io.unidatum.exchange.gateway.core.orders.Fields;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
@@ -46,18 +46,18 @@ import java.util.stream.Stream;
  */
 public final class OrderService {
     /** Wrapped in advance, because a dependent future would otherwise wrap it and fill in a stack trace. */
-    private static final CompletionException OVERLOAD = new CompletionException(Admission.OVERLOAD);
+    private static final CompletionException OVERLOAD = new CompletionException(OrderAdmission.OVERLOAD);
 
     private final OrderParser parser;
     private final BatchParser batchParser;
-    private final Admission admission;
+    private final OrderAdmission admission;
     private final OrderEntry entry;
     private final AccountCommands commands;
     private final ConnectionDirectory connections;
 
     public OrderService(
             final OrderParser parser,
-            final Admission admission,
+            final OrderAdmission admission,
             final OrderEntry entry,
             final AccountCommands commands,
             final ConnectionDirectory connections) {

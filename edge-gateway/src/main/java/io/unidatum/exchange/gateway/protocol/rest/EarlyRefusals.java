@@ -15,8 +15,8 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.Credentials;
-import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
@@ -28,13 +28,13 @@ import io.vertx.core.net.SocketAddress;
  * Refuses excess orders before they reach the router. There, a refusal costs the event loop nearly as much as an order,
  * so refusals would displace the orders that the exchange can take.
  *
- * <p>This is only a shortcut for a program's plain {@code POST /api/v1/orders}: {@link Admission} still decides, and
+ * <p>This is only a shortcut for a program's plain {@code POST /api/v1/orders}: {@link OrderAdmission} still decides, and
  * the response is the one that {@link RestVerticle} would send. These refusals are counted in the metrics, but neither
  * traced nor logged. Thread safe.
  */
 final class EarlyRefusals {
     private static final String PATH = "/api/v1/orders";
-    private static final ApiError ERROR = Admission.OVERLOAD.error();
+    private static final ApiError ERROR = OrderAdmission.OVERLOAD.error();
     private static final String ID_PLACEHOLDER = "REQUEST-ID";
     private static final String[] BODY_AROUND_ID =
             Json.text(ERROR.toJson(ID_PLACEHOLDER)).split(ID_PLACEHOLDER);

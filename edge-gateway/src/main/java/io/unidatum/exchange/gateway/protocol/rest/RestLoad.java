@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.orders.Admission;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.RiskReserve;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
@@ -34,7 +34,7 @@ public final class RestLoad {
 
     final AtomicInteger inFlight = new AtomicInteger();
     final OrderBacklog backlog;
-    final Admission admission;
+    final OrderAdmission admission;
     private final RiskReserve reserve = new RiskReserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
     private final ClientChannels channels;
     private final SocketQuota quota;
@@ -50,7 +50,7 @@ public final class RestLoad {
             final NanoClock clock,
             final ClientChannels channels,
             final OrderBacklog backlog,
-            final Admission admission) {
+            final OrderAdmission admission) {
         this.admission = admission;
         this.backlog = backlog;
         this.clock = clock;

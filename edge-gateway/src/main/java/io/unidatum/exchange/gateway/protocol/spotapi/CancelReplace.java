@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Cancels an order and places another. A new order that is refused leaves the old one open. Thread safe. */
-record CancelReplace(Trading trading, OrderEntry entry) {
+record CancelReplace(SpotTrading trading, OrderEntry entry) {
     private static final int FAILED = -2022;
     private static final int PARTLY_FAILED = -2021;
 
@@ -30,10 +30,10 @@ record CancelReplace(Trading trading, OrderEntry entry) {
 
     /** A parsed cancel-replace request. */
     private record Terms(
-            Target target,
+            SpotTarget target,
             String cancelId,
             String restriction,
-            Trading.ParsedOrder wanted,
+            SpotTrading.ParsedOrder wanted,
             boolean placesWithoutCancel,
             boolean cancelsBeyondLimit) {}
 
@@ -53,10 +53,10 @@ record CancelReplace(Trading trading, OrderEntry entry) {
             throw ApiError.badRequest(
                     "INVALID_PARAMETER", "cancelReplaceMode must be STOP_ON_FAILURE or ALLOW_FAILURE");
         }
-        final Target target = Target.of(parameters, "cancelOrderId", "cancelOrigClientOrderId");
+        final SpotTarget target = SpotTarget.of(parameters, "cancelOrderId", "cancelOrigClientOrderId");
         final String cancelId = parameters.text("cancelNewClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
-        final Trading.ParsedOrder wanted = trading.wanted(request);
+        final SpotTrading.ParsedOrder wanted = trading.wanted(request);
         final String exceededMode = parameters.word("orderRateLimitExceededMode");
         parameters.rejectUnknown();
         final boolean cancelsBeyondLimit = "CANCEL_ONLY".equals(exceededMode);

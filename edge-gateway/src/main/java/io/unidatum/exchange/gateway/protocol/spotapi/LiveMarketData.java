@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ record LiveMarketData(Core core) {
         final Instrument instrument = request.parameters().market(core.instruments());
         final int depth = request.parameters().limit(DEFAULT_DEPTH, MAX_DEPTH);
         request.parameters().rejectUnknown();
-        return core.markets().query(instrument, market -> MarketJson.depth(market, depth));
+        return core.markets().query(instrument, market -> SpotMarketJson.depth(market, depth));
     }
 
     CompletableFuture<JsonNode> day(final Request request) {
@@ -31,23 +31,23 @@ record LiveMarketData(Core core) {
         }
         return each(
                 request,
-                Market::hasTicker,
-                (instrument, market) -> MarketJson.day(instrument, market, !"MINI".equals(type)));
+                LiveMarket::hasTicker,
+                (instrument, market) -> SpotMarketJson.day(instrument, market, !"MINI".equals(type)));
     }
 
     CompletableFuture<JsonNode> price(final Request request) {
-        return each(request, Market::hasTicker, MarketJson::price);
+        return each(request, LiveMarket::hasTicker, SpotMarketJson::price);
     }
 
     CompletableFuture<JsonNode> best(final Request request) {
-        return each(request, Market::isKnown, MarketJson::best);
+        return each(request, LiveMarket::isKnown, SpotMarketJson::best);
     }
 
     /** Returns a single object for {@code symbol}, and otherwise an array for {@code symbols} or for all markets. */
     private CompletableFuture<JsonNode> each(
             final Request request,
-            final Predicate<Market> hasData,
-            final BiFunction<Instrument, Market, ObjectNode> query) {
+            final Predicate<LiveMarket> hasData,
+            final BiFunction<Instrument, LiveMarket, ObjectNode> query) {
         final boolean isOne = request.parameters().has("symbol");
         final List<Instrument> named = request.parameters().markets(core.instruments());
         request.parameters().rejectUnknown();

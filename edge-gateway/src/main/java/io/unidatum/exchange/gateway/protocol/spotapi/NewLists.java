@@ -32,8 +32,8 @@ final class NewLists {
         final String given = parameters.text("listClientOrderId");
         final List<String> legNames = parameters.peekAll("ClientOrderId");
         firstName = given == null && !legNames.isEmpty()
-                ? NewOrders.nameFrom(legNames)
-                : NewOrders.name(given, request.caller());
+                ? SpotOrderReader.nameFrom(legNames)
+                : SpotOrderReader.name(given, request.caller());
         listName = given == null ? "" : given;
         instrument = parameters.market(instruments);
         isPersistent = parameters.flag("persistent", false);
@@ -48,7 +48,7 @@ final class NewLists {
 
     /** Parses an OCO pair in the legacy format, with limit and stop parameters. */
     OrderListRequest oldOco() {
-        final NewOrders.Shared shared = shared("side", "quantity");
+        final SpotOrderReader.Shared shared = shared("side", "quantity");
         parameters.skipLabels("limitStrategy");
         parameters.skipLabels("stopStrategy");
         final String timeInForce = parameters.word("stopLimitTimeInForce");
@@ -78,7 +78,7 @@ final class NewLists {
                 listName,
                 List.of(
                         working(),
-                        asStop(NewOrders.read(parameters, "pending", shared("pendingSide", "pendingQuantity"), ""))));
+                        asStop(SpotOrderReader.read(parameters, "pending", shared("pendingSide", "pendingQuantity"), ""))));
     }
 
     OrderListRequest otoco() {
@@ -90,7 +90,7 @@ final class NewLists {
 
     private OrderSpec working() {
         final OrderSpec order =
-                NewOrders.read(parameters, "working", shared("workingSide", "workingQuantity"), firstName);
+                SpotOrderReader.read(parameters, "working", shared("workingSide", "workingQuantity"), firstName);
         if (order.type() != OrderType.LIMIT) {
             throw ApiError.badRequest("INVALID_TYPE", "workingType must be LIMIT or LIMIT_MAKER");
         }
@@ -101,14 +101,14 @@ final class NewLists {
      * Parses a pair. For a sell, the take-profit is above the market and the stop-loss below; for a buy, the reverse.
      */
     private List<OrderSpec> pair(
-            final String above, final String below, final NewOrders.Shared shared, final String unnamed) {
+            final String above, final String below, final SpotOrderReader.Shared shared, final String unnamed) {
         final String profit = shared.side() == Side.SELL ? above : below;
         final String loss = shared.side() == Side.SELL ? below : above;
-        final OrderSpec first = NewOrders.read(parameters, profit, shared, unnamed);
+        final OrderSpec first = SpotOrderReader.read(parameters, profit, shared, unnamed);
         if (!first.postOnly() && !OrderTypes.takesProfit(first.type())) {
             throw ApiError.unsupported(profit + "Type must be LIMIT_MAKER, TAKE_PROFIT or TAKE_PROFIT_LIMIT");
         }
-        final OrderSpec stop = NewOrders.read(parameters, loss, shared, "");
+        final OrderSpec stop = SpotOrderReader.read(parameters, loss, shared, "");
         if (!OrderTypes.stopsLoss(stop.type())) {
             throw ApiError.unsupported(loss + "Type must be STOP_LOSS or STOP_LOSS_LIMIT");
         }
@@ -119,8 +119,8 @@ final class NewLists {
         return order.toBuilder().persistent(isPersistent).build();
     }
 
-    private NewOrders.Shared shared(final String side, final String quantity) {
-        return new NewOrders.Shared(
+    private SpotOrderReader.Shared shared(final String side, final String quantity) {
+        return new SpotOrderReader.Shared(
                 instrument,
                 SpotEnums.side(parameters.requiredWord(side)),
                 parameters.requiredAmount(quantity),

@@ -24,11 +24,11 @@ public final class Operations {
         this.aliases = aliases;
         addMarkets(new Rules(core), new LiveMarketData(core), new MarketHistory(core));
         final OrderListJson lists = new OrderListJson(aliases);
-        final AccountOrders orders = new AccountOrders(core, aliases);
+        final SpotOrderQueries orders = new SpotOrderQueries(core, aliases);
         final IdempotentOrders once =
                 new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
-        addOrders(new Trading(core, once, aliases, lists), core.entry());
-        addLists(new OrderLists(core, once, orders, lists));
+        addOrders(new SpotTrading(core, once, aliases, lists), core.entry());
+        addLists(new SpotOrderLists(core, once, orders, lists));
         addAccount(new Accounts(core), orders);
     }
 
@@ -73,7 +73,7 @@ public final class Operations {
         add("GET", "ticker/bookTicker", "ticker.book", Access.PUBLIC, present::best);
     }
 
-    private void addOrders(final Trading trading, final OrderEntry entry) {
+    private void addOrders(final SpotTrading trading, final OrderEntry entry) {
         add("POST", "order", "order.place", Access.TRADE, trading::place);
         add("POST", "order/test", "order.test", new Operation(Access.TRADE, false, trading::test));
         add("DELETE", "order", "order.cancel", Access.CANCEL, trading::cancel);
@@ -83,7 +83,7 @@ public final class Operations {
         add("POST", "order/cancelReplace", "order.cancelReplace", Access.TRADE, replace::execute);
     }
 
-    private void addLists(final OrderLists lists) {
+    private void addLists(final SpotOrderLists lists) {
         add(
                 "POST",
                 "orderList/oco",
@@ -109,7 +109,7 @@ public final class Operations {
         add("GET", "allOrderList", "allOrderLists", Access.READ, lists::all);
     }
 
-    private void addAccount(final Accounts accounts, final AccountOrders orders) {
+    private void addAccount(final Accounts accounts, final SpotOrderQueries orders) {
         add("GET", "account", "account.status", Access.READ, accounts::account);
         add("GET", "account/commission", "account.commission", Access.READ, accounts::commission);
         add("GET", "rateLimit/order", "account.rateLimits.orders", Access.READ, accounts::orderCount);

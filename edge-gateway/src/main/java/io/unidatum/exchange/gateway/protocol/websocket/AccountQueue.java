@@ -20,7 +20,7 @@ final class AccountQueue {
 
     private static final long UNKNOWN = -1;
 
-    private final Connection connection;
+    private final WebSocketConnection connection;
     private final Deque<AccountText> waiting = new ArrayDeque<>();
     private final List<AccountStreams.Message> early = new ArrayList<>();
     private boolean open;
@@ -29,7 +29,7 @@ final class AccountQueue {
     private long size;
     private long maxSize = MAX_WAITING;
 
-    AccountQueue(final Connection connection) {
+    AccountQueue(final WebSocketConnection connection) {
         this.connection = connection;
     }
 
@@ -85,7 +85,7 @@ final class AccountQueue {
             return;
         }
         if (message.texts().isEmpty()) {
-            connection.close(Connection.TRY_AGAIN_LATER, "EVENTS_MISSING");
+            connection.close(WebSocketConnection.TRY_AGAIN_LATER, "EVENTS_MISSING");
         } else if (sequence == UNKNOWN) {
             early.add(message);
             resize(size + message.size());
@@ -131,7 +131,7 @@ final class AccountQueue {
         early.clear();
         waiting.clear();
         resize(0);
-        connection.close(Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+        connection.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
     }
 
     private void resize(final long newSize) {

@@ -86,7 +86,7 @@ final class OrderMessages {
     }
 
     /** Executes a request and responds once the cluster has committed it, echoing any id. */
-    void onMessage(final Connection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
+    void onMessage(final WebSocketConnection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
         kind.fields.rejectUnknown(json);
         final CommandOrigin origin = origin(connection, json);
         connection.beginCommand(kind.reducesRisk(json));
@@ -133,7 +133,7 @@ final class OrderMessages {
     /**
      * Builds the command origin. Orders are tied to the socket's logical connection, if it has one for their account.
      */
-    private CommandOrigin origin(final Connection connection, final ObjectNode json) {
+    private CommandOrigin origin(final WebSocketConnection connection, final ObjectNode json) {
         final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
         final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
@@ -144,7 +144,7 @@ final class OrderMessages {
                 logical != null && logical.account() == caller.account() ? logical.id() : 0);
     }
 
-    private Caller callerOf(final Connection connection, final String named) {
+    private Caller callerOf(final WebSocketConnection connection, final String named) {
         final Caller known = connection.caller();
         if (known == null) {
             return authenticator.testAccounts().caller(named);

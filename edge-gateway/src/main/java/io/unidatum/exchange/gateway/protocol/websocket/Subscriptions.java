@@ -41,7 +41,7 @@ public final class Subscriptions {
     private final AccountStreams streams;
     private final LogicalConnections logicalConnections;
     private final int maxSubscriptions;
-    private final Map<Long, Set<Connection>> accountListeners = new HashMap<>();
+    private final Map<Long, Set<WebSocketConnection>> accountListeners = new HashMap<>();
 
     public Subscriptions(
             final Core core,
@@ -76,7 +76,7 @@ public final class Subscriptions {
                         listeners.forEach(connection -> connection.account().warn(lateness)));
     }
 
-    void onMessage(final Connection connection, final ClientMessage message) {
+    void onMessage(final WebSocketConnection connection, final ClientMessage message) {
         switch (message.kind()) {
             case PING -> connection.send(pong(connection, message));
             case HEARTBEAT ->
@@ -89,21 +89,21 @@ public final class Subscriptions {
         }
     }
 
-    private ObjectNode pong(final Connection connection, final ClientMessage message) {
+    private ObjectNode pong(final WebSocketConnection connection, final ClientMessage message) {
         final ObjectNode json = response("pong", message.id()).put("time", Times.now());
         final boolean hasTickers =
                 connection.subscriptions().keySet().stream().anyMatch(key -> key.channel() == Channel.TICKER);
         return hub.isStale(hasTickers) ? json.put("stale", true) : json;
     }
 
-    void onClosed(final Connection connection) {
+    void onClosed(final WebSocketConnection connection) {
         connection.subscriptions().values().forEach(Subscription::end);
         connection.subscriptions().clear();
         closeAccount(connection);
         logicalConnections.onSocketClosed(connection, Vertx.currentContext());
     }
 
-    void onWritable(final Connection connection) {
+    void onWritable(final WebSocketConnection connection) {
         connection.onWritable();
         connection.subscriptions().values().forEach(Subscription::catchUp);
     }
@@ -119,14 +119,14 @@ public final class Subscriptions {
         }
         byAccount.forEach((account, ofAccount) -> {
             // The set is copied because a client that is too slow leaves it.
-            final List<Connection> listeners = List.copyOf(accountListeners.getOrDefault(account, Set.of()));
+            final List<WebSocketConnection> listeners = List.copyOf(accountListeners.getOrDefault(account, Set.of()));
             for (final AccountBatch batch : AccountBatch.of(ofAccount)) {
                 listeners.forEach(connection -> connection.account().take(batch));
             }
         });
     }
 
-    private void authenticate(final Connection connection, final ClientMessage message) {
+    private void authenticate(final WebSocketConnection connection, final ClientMessage message) {
         if (connection.account().isOpen()) {
             throw new ApiException(409, "ALREADY_SUBSCRIBED", "unsubscribe from the channel account first");
         }
@@ -147,7 +147,7 @@ public final class Subscriptions {
         connection.send(authenticated(caller, message));
     }
 
-    private void openLogical(final Connection connection, final ClientMessage message, final Caller caller) {
+    private void openLogical(final WebSocketConnection connection, final ClientMessage message, final Caller caller) {
         if (!caller.mayTrade()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel");
         }
@@ -171,7 +171,7 @@ public final class Subscriptions {
         });
     }
 
-    private void logOut(final Connection connection, final ClientMessage message) {
+    private void logOut(final WebSocketConnection connection, final ClientMessage message) {
         final LogicalConnection logical = connection.logical();
         if (logical == null) {
             connection.send(response("logged_out", message.id()));
@@ -190,10 +190,10 @@ public final class Subscriptions {
         return response("authenticated", message.id()).put("account", Long.toUnsignedString(caller.account()));
     }
 
-    private void subscribe(final Connection connection, final ClientMessage message) {
+    private void subscribe(final WebSocketConnection connection, final ClientMessage message) {
         // Validate the whole request before subscribing to anything.
         final List<Instrument> wanted = instruments(message);
-        final Set<Connection.Key> keys =
+        final Set<WebSocketConnection.Key> keys =
                 new HashSet<>(connection.subscriptions().keySet());
         message.channels().stream()
                 .filter(channel -> channel != Channel.ACCOUNT)
@@ -222,8 +222,8 @@ public final class Subscriptions {
         }
     }
 
-    private static Connection.Key key(final ClientMessage message, final Channel channel, final Instrument instrument) {
-        return new Connection.Key(channel, instrument.symbol(), channel == Channel.CANDLES ? message.interval() : null);
+    private static WebSocketConnection.Key key(final ClientMessage message, final Channel channel, final Instrument instrument) {
+        return new WebSocketConnection.Key(channel, instrument.symbol(), channel == Channel.CANDLES ? message.interval() : null);
     }
 
     private List<Instrument> instruments(final ClientMessage message) {
@@ -234,11 +234,11 @@ public final class Subscriptions {
     }
 
     private void subscribe(
-            final Connection connection,
+            final WebSocketConnection connection,
             final ClientMessage message,
             final Channel channel,
             final Instrument instrument) {
-        final Connection.Key key = key(message, channel, instrument);
+        final WebSocketConnection.Key key = key(message, channel, instrument);
         end(connection, key);
         final boolean isOfCandles = channel == Channel.CANDLES;
         final Subscription subscription = isOfCandles
@@ -266,14 +266,14 @@ public final class Subscriptions {
         }
     }
 
-    private static void end(final Connection connection, final Connection.Key key) {
+    private static void end(final WebSocketConnection connection, final WebSocketConnection.Key key) {
         final Subscription subscription = connection.subscriptions().remove(key);
         if (subscription != null) {
             subscription.end();
         }
     }
 
-    private void unsubscribe(final Connection connection, final ClientMessage message) {
+    private void unsubscribe(final WebSocketConnection connection, final ClientMessage message) {
         final List<Instrument> named = instruments(message);
         for (final Channel channel : message.channels()) {
             if (channel == Channel.ACCOUNT) {
@@ -299,7 +299,7 @@ public final class Subscriptions {
      * Returns the caller for the private channel. In development mode, an unauthenticated client may name a test
      * account.
      */
-    private Caller callerOf(final Connection connection, final ClientMessage message) {
+    private Caller callerOf(final WebSocketConnection connection, final ClientMessage message) {
         final Caller known = connection.caller();
         final String named = message.credentials().testAccount();
         if (known == null) {
@@ -320,7 +320,7 @@ public final class Subscriptions {
         return core.authenticator().testAccounts().caller(named);
     }
 
-    private void openAccount(final Connection connection, final ClientMessage message) {
+    private void openAccount(final WebSocketConnection connection, final ClientMessage message) {
         if (connection.account().isOpen()) {
             closeAccount(connection);
         }
@@ -350,7 +350,7 @@ public final class Subscriptions {
     }
 
     /** Returns whether the account stream is open, and sends the client the error if opening failed. */
-    private boolean isAccountOpened(final Connection connection, final ClientMessage message, final Throwable failure) {
+    private boolean isAccountOpened(final WebSocketConnection connection, final ClientMessage message, final Throwable failure) {
         if (!connection.account().isOpen()) {
             return false;
         }
@@ -363,13 +363,13 @@ public final class Subscriptions {
         return true;
     }
 
-    private void closeAccount(final Connection connection) {
+    private void closeAccount(final WebSocketConnection connection) {
         if (!connection.account().isOpen()) {
             return;
         }
         connection.account().close();
         final long account = connection.caller().account();
-        final Set<Connection> listeners = accountListeners.get(account);
+        final Set<WebSocketConnection> listeners = accountListeners.get(account);
         if (listeners != null && listeners.remove(connection) && listeners.isEmpty()) {
             accountListeners.remove(account);
             streams.close(account);

@@ -57,7 +57,7 @@ public final class WebSocketVerticle extends VerticleBase {
     private final Subscriptions subscriptions;
     private final OrderMessages orders;
     private final SecureRandom random = new SecureRandom();
-    private final Set<Connection> connections = new HashSet<>();
+    private final Set<WebSocketConnection> connections = new HashSet<>();
     private volatile PathProtocol other;
     private HttpServer server;
     private long heartbeatNs;
@@ -129,7 +129,7 @@ public final class WebSocketVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        List.copyOf(connections).forEach(Connection::goAway);
+        List.copyOf(connections).forEach(WebSocketConnection::goAway);
         if (other != null) {
             other.close();
         }
@@ -215,18 +215,18 @@ public final class WebSocketVerticle extends VerticleBase {
     }
 
     private void takeBack(final ServerWebSocket socket, final Peer peer, final String text) {
-        final Connection connection = greet(socket, peer);
+        final WebSocketConnection connection = greet(socket, peer);
         if (text != null) {
             onText(connection, text);
         }
     }
 
-    private Connection greet(final ServerWebSocket socket, final Peer peer) {
+    private WebSocketConnection greet(final ServerWebSocket socket, final Peer peer) {
         socket.setWriteQueueMaxSize(limits.webSocketQueueBytes);
         final byte[] id = new byte[16];
         random.nextBytes(id);
-        final Connection connection =
-                new Connection(HexFormat.of().formatHex(id), peer.address(), socket, peer.channel());
+        final WebSocketConnection connection =
+                new WebSocketConnection(HexFormat.of().formatHex(id), peer.address(), socket, peer.channel());
         socket.exceptionHandler(here(ex -> {
             // The usual cause is a message above the size limit.
             LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
@@ -262,7 +262,7 @@ public final class WebSocketVerticle extends VerticleBase {
         return connection;
     }
 
-    private void onClosed(final Connection connection) {
+    private void onClosed(final WebSocketConnection connection) {
         connections.remove(connection);
         open = connections.size();
         subscriptions.onClosed(connection);
@@ -273,7 +273,7 @@ public final class WebSocketVerticle extends VerticleBase {
         return event -> loop.runOnContext(done -> handler.handle(event));
     }
 
-    private void onText(final Connection connection, final String text) {
+    private void onText(final WebSocketConnection connection, final String text) {
         JsonNode id = null;
         boolean isCharged = false;
         try {
@@ -299,7 +299,7 @@ public final class WebSocketVerticle extends VerticleBase {
         }
     }
 
-    private String welcome(final Connection connection) {
+    private String welcome(final WebSocketConnection connection) {
         final ObjectNode json = Json.object();
         json.put("type", "welcome");
         json.set("symbols", Json.array(core.instruments().symbols(), TextNode::valueOf));
@@ -318,13 +318,13 @@ public final class WebSocketVerticle extends VerticleBase {
     private void onTimer() {
         subscriptions.onTimer();
         publishNewSymbols();
-        final List<Connection> revoked = connections.stream()
+        final List<WebSocketConnection> revoked = connections.stream()
                 .filter(connection ->
                         connection.caller() != null && !core.authenticator().isUnchanged(connection.caller()))
                 .toList();
-        for (final Connection connection : revoked) {
+        for (final WebSocketConnection connection : revoked) {
             connection.sendError(new ApiError(401, "KEY_CHANGED", "the API key was changed: authenticate again"), null);
-            drop(connection, Connection.KEY_CHANGED, "KEY_CHANGED");
+            drop(connection, WebSocketConnection.KEY_CHANGED, "KEY_CHANGED");
         }
     }
 
@@ -351,11 +351,11 @@ public final class WebSocketVerticle extends VerticleBase {
             other.onHeartbeat();
         }
         final String text = heartbeat();
-        for (final Connection connection : List.copyOf(connections)) {
+        for (final WebSocketConnection connection : List.copyOf(connections)) {
             if (connection.fullForNs(nowNs) > MAX_FULL_NS) {
-                drop(connection, Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+                drop(connection, WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
             } else if (connection.logical() != null && connection.isSilent()) {
-                drop(connection, Connection.NO_PONG, "NO_PONG");
+                drop(connection, WebSocketConnection.NO_PONG, "NO_PONG");
             } else if (connection.isWritable()) {
                 connection.send(text);
                 connection.ping();
@@ -371,7 +371,7 @@ public final class WebSocketVerticle extends VerticleBase {
     }
 
     /** Releases the connection's resources immediately, because a dead client never completes the close handshake. */
-    private void drop(final Connection connection, final short status, final String reason) {
+    private void drop(final WebSocketConnection connection, final short status, final String reason) {
         LOGGER.info(
                 "event=websocket_dropped reason={} connection={}", reason.toLowerCase(Locale.ROOT), connection.id());
         subscriptions.onClosed(connection);

@@ -81,11 +81,11 @@ public final class PreviewMarket {
 
     /** Sends a test order as a gateway does, and throws if it is rejected. */
     OrderVerdict test(final long account, final OrderSpec order) {
-        final Command.Header header = new Command.Header(
+        final EncodedCommand.Header header = new EncodedCommand.Header(
                 new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0),
                 timeNs,
                 CommandIdentity.REQUEST_ID);
-        final Command test = Command.test(header, Command.newOrder(header, order));
+        final EncodedCommand test = EncodedCommand.test(header, EncodedCommand.newOrder(header, order));
         machine.onCommand(timeNs, gateway, test.buffer(), 0, test.length());
         final MessageHeaderDecoder response = new MessageHeaderDecoder().wrap(machine.response(), 0);
         if (response.templateId() == CommandOutcomeDecoder.TEMPLATE_ID) {

@@ -51,8 +51,8 @@ class ClosedSocketTest {
     @Test
     void shouldSendAClientNothingBehindTheEnd() throws IOException {
         assertThat(afterTheEnd(socket -> {
-                    final Connection connection = new Connection("1", "127.0.0.1", socket, ClientChannel.of(socket));
-                    connection.close(Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+                    final WebSocketConnection connection = new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket));
+                    connection.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
                     connection.send("{}");
                     connection.ping();
                 }))
@@ -63,7 +63,7 @@ class ClosedSocketTest {
     void shouldSendAClientOfTheCommonSpotApiNothingBehindTheEnd() throws IOException {
         assertThat(afterTheEnd(socket -> {
                     final ClientSocket client = new ClientSocket(socket, text -> {}, () -> {});
-                    client.close(Connection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
+                    client.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
                     client.send("{}");
                     client.ping();
                 }))

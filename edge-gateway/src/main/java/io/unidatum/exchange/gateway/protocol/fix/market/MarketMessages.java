@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.fix.market;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.FeedMessage.Levels;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.SideChange;
 import io.unidatum.exchange.gateway.core.view.Instrument;
@@ -49,7 +49,7 @@ final class MarketMessages {
     private MarketMessages() {}
 
     /** Encodes a one-off snapshot of the requested levels and trades. */
-    static Message snapshot(final MarketRequest request, final Instrument instrument, final Market market) {
+    static Message snapshot(final MarketRequest request, final Instrument instrument, final LiveMarket market) {
         final Message message = book(request, instrument, market);
         if (request.hasTrades()) {
             for (final FeedMessage.Trade trade : market.latestTrades(MarketHub.SNAPSHOT_TRADES)) {
@@ -60,7 +60,7 @@ final class MarketMessages {
     }
 
     /** Encodes a snapshot of the requested book levels. */
-    static Message book(final MarketRequest request, final Instrument instrument, final Market market) {
+    static Message book(final MarketRequest request, final Instrument instrument, final LiveMarket market) {
         final Message message = new MarketDataSnapshotFullRefresh();
         message.setString(MDReqID.FIELD, request.id());
         message.setString(Symbol.FIELD, MarketNames.joined(instrument.symbol()));

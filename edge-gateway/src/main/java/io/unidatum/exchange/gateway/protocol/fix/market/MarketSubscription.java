@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketFollower;
 import io.unidatum.exchange.gateway.core.market.SideChange;
 import io.unidatum.exchange.gateway.core.view.Instrument;
@@ -18,7 +18,7 @@ final class MarketSubscription implements MarketFollower {
     private final FixClient client;
     private final MarketRequest request;
     private final Instrument instrument;
-    private final Market market;
+    private final LiveMarket market;
     private final Consumer<MarketSubscription> behind;
     private final SharedEntries shared;
     private boolean needsBook;
@@ -35,7 +35,7 @@ final class MarketSubscription implements MarketFollower {
             final FixClient client,
             final MarketRequest request,
             final Instrument instrument,
-            final Market market,
+            final LiveMarket market,
             final SharedEntries shared,
             final Consumer<MarketSubscription> behind) {
         this.client = client;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
@@ -70,7 +70,7 @@ final class MarketSubscriptions {
 
     private void snapshot(final FixClient client, final MarketRequest request) throws RequestRejected {
         for (final Instrument instrument : request.instruments()) {
-            final Market market = hub.market(instrument.instrumentId());
+            final LiveMarket market = hub.market(instrument.instrumentId());
             if (!market.book().isKnown()) {
                 throw new RequestRejected(
                         MDReqRejReason.INSUFFICIENT_BANDWIDTH,

@@ -19,7 +19,7 @@ public final class FixOrders implements FixService {
     private final Map<FixClient, OrderSession> sessions = new HashMap<>();
     private final OrderParts parts;
     private final IdempotentOrders once;
-    private final NewOrders orders;
+    private final SingleOrders orders;
     private final OrderChanges changes;
     private final OrderLists lists;
     private final OrderStatusRequests statusRequests;
@@ -28,7 +28,7 @@ public final class FixOrders implements FixService {
         final Core core = parts.core();
         this.parts = parts;
         this.once = new IdempotentOrders(core.entry(), core.readModel(), core.finder(), core.instruments());
-        this.orders = new NewOrders(core, once);
+        this.orders = new SingleOrders(core, once);
         this.changes = new OrderChanges(core);
         this.lists = new OrderLists(core, once);
         this.statusRequests = new OrderStatusRequests(core);

@@ -57,7 +57,7 @@ final class OrderSession {
     private final OrdersInDoubt inDoubt;
     private final OpenLists lists;
     private final Changes changes = new Changes();
-    private final ConnectionWatch watch;
+    private final FixConnectionWatch watch;
     private final UnreportedOrders unreported;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     /** Recent lookups of earlier orders. Each future completes only after all previous ones. */
@@ -79,7 +79,7 @@ final class OrderSession {
                 new OrderLookups(parts.core(), parts.aliases(), client.caller().account());
         this.inDoubt = new OrdersInDoubt(client, parts.core().entry().clusterTimeNs());
         this.lists = new OpenLists(client);
-        this.watch = new ConnectionWatch(client, parts);
+        this.watch = new FixConnectionWatch(client, parts);
         this.unreported = new UnreportedOrders(this, parts);
     }
 

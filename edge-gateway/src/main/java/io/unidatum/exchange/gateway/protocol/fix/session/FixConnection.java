@@ -70,7 +70,7 @@ final class FixConnection implements FixClient, Responder {
     private SessionStore store;
     private DictionaryDetector fields;
     private OrderGate gate;
-    private ClusterWatch cluster;
+    private FixClusterWatch cluster;
     private Message refused;
     private Supplier<String> storeLostHandler = () -> "";
     private int heldBytes;
@@ -213,7 +213,7 @@ final class FixConnection implements FixClient, Responder {
         session.setHeartBeatInterval(heartbeatS);
         store = kept;
         gate = port.sessions().gateFor(kept);
-        cluster = new ClusterWatch(port.contact(), heartbeatS, System.nanoTime());
+        cluster = new FixClusterWatch(port.contact(), heartbeatS, System.nanoTime());
         fields = new DictionaryDetector(this, port.sessions());
         session.setResponder(this);
         process(logon);

@@ -81,7 +81,7 @@ final class FixSessionFactory {
         // old session has closed.
         final SessionID id = new SessionID(
                 FixVersions.BEGINSTRING_FIX44,
-                LogonCheck.COMP_ID,
+                FixLogonCheck.COMP_ID,
                 client,
                 purpose.text() + "-" + gateway + "-" + made.incrementAndGet());
         try {

@@ -43,7 +43,7 @@ public final class FixVerticle extends VerticleBase {
     private final SocketQuota pendingQuota;
     private final SocketQuota sessionQuota;
     private final Set<FixConnection> connections = new HashSet<>();
-    private LogonHandler logons;
+    private FixLogonHandler logons;
     private NetServer server;
     private long tickNs;
     private volatile int port;
@@ -84,7 +84,7 @@ public final class FixVerticle extends VerticleBase {
     }
 
     private Future<?> open(final FixSessionFactory maker) {
-        logons = new LogonHandler(this, purpose, parts, maker, context);
+        logons = new FixLogonHandler(this, purpose, parts, maker, context);
         final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
         server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
         server.connectHandler(this::onConnected);
@@ -119,7 +119,7 @@ public final class FixVerticle extends VerticleBase {
         return parts.contact();
     }
 
-    LogonHandler logons() {
+    FixLogonHandler logons() {
         return logons;
     }
 

@@ -25,7 +25,7 @@ final class UnsequencedLogout {
         final Message logout = FixValues.message(MsgType.LOGOUT);
         final Message.Header header = logout.getHeader();
         header.setString(BeginString.FIELD, "FIX.4.4");
-        header.setString(SenderCompID.FIELD, LogonCheck.COMP_ID);
+        header.setString(SenderCompID.FIELD, FixLogonCheck.COMP_ID);
         header.setString(TargetCompID.FIELD, client(logon));
         header.setInt(MsgSeqNum.FIELD, 0);
         header.setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), UtcTimestampPrecision.MILLIS);

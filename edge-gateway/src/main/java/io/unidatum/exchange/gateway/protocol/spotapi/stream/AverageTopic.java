@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /** Streams the rolling average price whenever it changes. */
 final class AverageTopic extends PollingTopic<Long> {
     private final Instrument instrument;
-    private final Market market;
+    private final LiveMarket market;
     private final TradingHistory history;
     private Long lastPublished;
 

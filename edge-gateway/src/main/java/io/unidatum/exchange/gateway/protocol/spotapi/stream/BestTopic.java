@@ -3,16 +3,16 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
-import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
+import io.unidatum.exchange.gateway.protocol.spotapi.SpotMarketJson;
 
 /** Streams the best bid and ask whenever a price or quantity changes. */
 final class BestTopic extends LiveTopic {
-    private final Market market;
+    private final LiveMarket market;
     private ObjectNode lastPublished;
 
-    BestTopic(final String name, final Instrument instrument, final Market market) {
+    BestTopic(final String name, final Instrument instrument, final LiveMarket market) {
         super(name, instrument);
         this.market = market;
     }
@@ -37,8 +37,8 @@ final class BestTopic extends LiveTopic {
     private ObjectNode best() {
         final ObjectNode json =
                 Json.object().put("s", MarketNames.joined(instrument().symbol()));
-        MarketJson.putBest(json, market.book().bids(), "b", "B");
-        MarketJson.putBest(json, market.book().asks(), "a", "A");
+        SpotMarketJson.putBest(json, market.book().bids(), "b", "B");
+        SpotMarketJson.putBest(json, market.book().asks(), "a", "A");
         return json;
     }
 

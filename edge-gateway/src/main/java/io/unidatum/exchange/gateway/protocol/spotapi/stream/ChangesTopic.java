@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.core.market.BookSide;
 import io.unidatum.exchange.gateway.core.market.DepthChanges;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import java.util.Map;
@@ -13,11 +13,11 @@ import java.util.Map;
 /** Periodically streams the changed levels of the full book. */
 final class ChangesTopic extends Topic {
     private final Instrument instrument;
-    private final Market market;
+    private final LiveMarket market;
     private final int ticks;
     private final DepthChanges changes;
 
-    ChangesTopic(final String name, final Instrument instrument, final Market market, final int ticks) {
+    ChangesTopic(final String name, final Instrument instrument, final LiveMarket market, final int ticks) {
         super(name);
         this.instrument = instrument;
         this.market = market;

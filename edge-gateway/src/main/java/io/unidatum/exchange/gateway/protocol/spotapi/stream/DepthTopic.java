@@ -1,18 +1,18 @@
 package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
-import io.unidatum.exchange.gateway.core.market.Market;
-import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
+import io.unidatum.exchange.gateway.protocol.spotapi.SpotMarketJson;
 
 /** Periodically streams the top levels of a book, if its sequence has advanced. */
 final class DepthTopic extends Topic {
     private static final long NOTHING = -1;
 
-    private final Market market;
+    private final LiveMarket market;
     private final int depth;
     private final int ticks;
     private long publishedSequence = NOTHING;
 
-    DepthTopic(final String name, final Market market, final int depth, final int ticks) {
+    DepthTopic(final String name, final LiveMarket market, final int depth, final int ticks) {
         super(name);
         this.market = market;
         this.depth = depth;
@@ -22,7 +22,7 @@ final class DepthTopic extends Topic {
     @Override
     void onJoined(final Listener listener) {
         if (market.book().isKnown()) {
-            publishTo(listener, MarketJson.depth(market, depth));
+            publishTo(listener, SpotMarketJson.depth(market, depth));
         }
     }
 
@@ -30,7 +30,7 @@ final class DepthTopic extends Topic {
     void onTick(final long tick) {
         if (tick % ticks == 0 && market.book().isKnown() && market.book().sequence() != publishedSequence) {
             publishedSequence = market.book().sequence();
-            publish(MarketJson.depth(market, depth));
+            publish(SpotMarketJson.depth(market, depth));
         }
     }
 }

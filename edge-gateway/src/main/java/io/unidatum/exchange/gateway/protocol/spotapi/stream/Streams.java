@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.market.FeedListener;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -64,7 +64,7 @@ public final class Streams implements FeedListener {
     }
 
     @Override
-    public void on(final Market market, final FeedMessage message) {
+    public void on(final LiveMarket market, final FeedMessage message) {
         for (final LiveTopic topic : liveTopics(message.instrumentId())) {
             topic.onMessage(message);
             touched.add(topic);

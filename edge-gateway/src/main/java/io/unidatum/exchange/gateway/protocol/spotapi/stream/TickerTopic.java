@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
-import io.unidatum.exchange.gateway.protocol.spotapi.MarketJson;
+import io.unidatum.exchange.gateway.protocol.spotapi.SpotMarketJson;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ final class TickerTopic extends Topic {
         }
         final ArrayNode changed = Json.array();
         for (final Instrument instrument : instruments.get()) {
-            final Market market = markets.market(instrument.instrumentId());
+            final LiveMarket market = markets.market(instrument.instrumentId());
             final FeedMessage.Ticker ticker = market.ticker();
             if (market.hasTicker() && !ticker.equals(lastPublished.put(instrument.instrumentId(), ticker))) {
                 changed.add(isMini ? mini(instrument, ticker) : full(instrument, ticker));
@@ -66,8 +66,8 @@ final class TickerTopic extends Topic {
     private static ObjectNode full(final Instrument instrument, final FeedMessage.Ticker ticker) {
         final ObjectNode json = event("24hrTicker", instrument)
                 .put("p", Decimals.text(ticker.lastPrice() - ticker.openPrice()))
-                .put("P", MarketJson.changePercent(ticker))
-                .put("w", MarketJson.averagePrice(ticker))
+                .put("P", SpotMarketJson.changePercent(ticker))
+                .put("w", SpotMarketJson.averagePrice(ticker))
                 .put("x", Decimals.text(ticker.openPrice()))
                 .put("Q", Decimals.text(ticker.lastQuantity()))
                 .put("b", Decimals.text(ticker.bestBid()))

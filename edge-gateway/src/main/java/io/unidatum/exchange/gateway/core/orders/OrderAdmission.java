@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
-public final class Admission {
+public final class OrderAdmission {
     /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
     public static final ApiException OVERLOAD = ApiError.unavailable(
             "OVERLOADED",
@@ -24,7 +24,7 @@ public final class Admission {
     private final BooleanSupplier isWindowFull;
 
     /** {@code isWindowFull} tells whether the cluster client's remaining room must be kept for cancels. */
-    public Admission(
+    public OrderAdmission(
             final ApiKeyDirectory keys,
             final OrderRateLimit rateLimit,
             final OrderBacklog backlog,

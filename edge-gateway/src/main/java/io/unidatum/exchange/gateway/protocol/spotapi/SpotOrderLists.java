@@ -23,7 +23,7 @@ import java.util.function.Function;
  * Spot API operations on order lists. A list has the id of its first order and, by default, also that order's client
  * id. Thread safe.
  */
-record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderListJson json) {
+record SpotOrderLists(Core core, IdempotentOrders once, SpotOrderQueries orders, OrderListJson json) {
     CompletableFuture<JsonNode> place(final Request request, final Function<NewLists, OrderListRequest> reader) {
         final OrderListRequest list = reader.apply(new NewLists(request, core.instruments()));
         final String name = list.clientListId();
@@ -46,7 +46,7 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                         json.aliases().assign(alias, OrderRef.of(firstName));
                     }
                     return once.place(counted, key, once.placement(list))
-                            .exceptionallyCompose(OrderLists::refused)
+                            .exceptionallyCompose(SpotOrderLists::refused)
                             .thenCompose(outcome -> {
                                 request.turn().release();
                                 return outcome.orders();
@@ -76,7 +76,7 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
     CompletableFuture<JsonNode> cancel(final Request request) {
         final Parameters parameters = request.parameters();
         final String symbol = parameters.required("symbol");
-        final Target target = Target.of(parameters, "orderListId", "listClientOrderId");
+        final SpotTarget target = SpotTarget.of(parameters, "orderListId", "listClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         parameters.rejectUnknown();
         final CompletableFuture<List<OrderRecord>> found = target.name().orderId() != 0
@@ -86,19 +86,19 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                     if (!whole.get(0)
                             .symbol()
                             .equals(core.instruments().require(symbol).symbol())) {
-                        throw Trading.rejected();
+                        throw SpotTrading.rejected();
                     }
-                    final OrderRecord open = ListCancel.target(whole).orElseThrow(Trading::rejected);
+                    final OrderRecord open = ListCancel.target(whole).orElseThrow(SpotTrading::rejected);
                     return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> whole(
                         request.account(),
-                        new Target(OrderRef.of(cancelled.order().orderId()), null)))
+                        new SpotTarget(OrderRef.of(cancelled.order().orderId()), null)))
                 .thenApply(whole -> json.cancelled(whole, cancelId));
     }
 
     CompletableFuture<JsonNode> find(final Request request) {
-        final Target target = Target.of(request.parameters(), "orderListId", "origClientOrderId");
+        final SpotTarget target = SpotTarget.of(request.parameters(), "orderListId", "origClientOrderId");
         request.parameters().rejectUnknown();
         return whole(request.account(), target).thenApply(json::of);
     }
@@ -116,11 +116,11 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
     }
 
     /** Returns all orders of a list, sorted by id. */
-    private CompletableFuture<List<OrderRecord>> whole(final long account, final Target target) {
+    private CompletableFuture<List<OrderRecord>> whole(final long account, final SpotTarget target) {
         return oneOf(account, target.name())
                 .thenCompose(one -> {
                     if (one == null || one.list().id() == 0) {
-                        throw AccountOrders.unknown();
+                        throw SpotOrderQueries.unknown();
                     }
                     return core.finder().list(List.of(one));
                 })
@@ -129,7 +129,7 @@ record OrderLists(Core core, IdempotentOrders once, AccountOrders orders, OrderL
                         : target.fits(whole.get(0), Alias.Kind.LIST, json.aliases())
                                 .thenApply(fits -> {
                                     if (!fits) {
-                                        throw AccountOrders.unknown();
+                                        throw SpotOrderQueries.unknown();
                                     }
                                     return whole;
                                 }));

@@ -19,7 +19,7 @@ import quickfix.field.Username;
 /**
  * Handles logons: checks credentials and limits, then takes over the stored session. Confined to the port's event loop.
  */
-final class LogonHandler {
+final class FixLogonHandler {
     private static final String BEGINNING = "8=FIX.4.4\u0001";
 
     private static final int MAX_CLIENTS = 10_000;
@@ -29,12 +29,12 @@ final class LogonHandler {
 
     private final FixVerticle port;
     private final FixPurpose purpose;
-    private final LogonCheck check;
+    private final FixLogonCheck check;
     private final Sessions sessions;
     private final FixSessionFactory maker;
     private final Context loop;
 
-    LogonHandler(
+    FixLogonHandler(
             final FixVerticle port,
             final FixPurpose purpose,
             final FixVerticle.Parts parts,
@@ -42,7 +42,7 @@ final class LogonHandler {
             final Context loop) {
         this.port = port;
         this.purpose = purpose;
-        this.check = new LogonCheck(parts.keys(), parts.testAccounts());
+        this.check = new FixLogonCheck(parts.keys(), parts.testAccounts());
         this.sessions = parts.sessions();
         this.loop = loop;
         this.maker = maker;
@@ -66,7 +66,7 @@ final class LogonHandler {
         final Caller caller;
         try {
             caller = check.check(logon, purpose, connection.address());
-        } catch (final LogonCheck.Refused ex) {
+        } catch (final FixLogonCheck.Refused ex) {
             connection.accepted(null, null, logon);
             connection.end(ex.getMessage());
             if (ex.caller() != null) {
@@ -100,7 +100,7 @@ final class LogonHandler {
         }
         try {
             return check.check(logon, purpose, connection.address());
-        } catch (final LogonCheck.Refused ex) {
+        } catch (final FixLogonCheck.Refused ex) {
             throw new ApiException(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage());
         }
     }
@@ -110,7 +110,7 @@ final class LogonHandler {
      * number. Call only for authenticated clients, or a third party could shift their sequence numbers.
      */
     void onUnsequencedLogout(final SessionState.Key client) {
-        if (unsequencedLogouts.size() < MAX_CLIENTS && LogonCheck.isName(client.compId())) {
+        if (unsequencedLogouts.size() < MAX_CLIENTS && FixLogonCheck.isName(client.compId())) {
             unsequencedLogouts.merge(client, 1, Integer::sum);
         }
     }
@@ -125,7 +125,7 @@ final class LogonHandler {
         }
         final SessionStore store = new SessionStore(connection, opened.state(), sessions::write);
         final int number = FixConnection.numberOf(connection.logon());
-        if (number < store.getNextTargetMsgSeqNum() && !LogonCheck.isReset(connection.logon())) {
+        if (number < store.getNextTargetMsgSeqNum() && !FixLogonCheck.isReset(connection.logon())) {
             connection.end("MsgSeqNum too low, expecting " + store.getNextTargetMsgSeqNum() + " but received " + number
                     + ": if you no longer have this session's numbers, log on with ResetSeqNumFlag (141) = Y");
             return;

@@ -8,7 +8,7 @@ import quickfix.Message;
  * Tells a session that its gateway has lost the cluster, which its heartbeats would hide. It does not log the client
  * out: an election looks the same, and must not trigger cancel on disconnect. Confined to the connection's event loop.
  */
-final class ClusterWatch {
+final class FixClusterWatch {
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterContact contact;
@@ -16,7 +16,7 @@ final class ClusterWatch {
     private long currentNs;
     private boolean isLost;
 
-    ClusterWatch(final ClusterContact contact, final int heartbeatS, final long nowNs) {
+    FixClusterWatch(final ClusterContact contact, final int heartbeatS, final long nowNs) {
         this.contact = contact;
         this.currentNs = nowNs;
         // The loss is noticed up to one tick late, and must be told within two heartbeats.

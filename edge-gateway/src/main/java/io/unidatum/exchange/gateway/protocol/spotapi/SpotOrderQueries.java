@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Spot API queries for an account's current and past orders and fills. Thread safe. */
-record AccountOrders(Core core, ClientIdAliases aliases) {
+record SpotOrderQueries(Core core, ClientIdAliases aliases) {
     private static final int MAX_OPEN = 100_000;
 
     CompletableFuture<JsonNode> order(final Request request) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
-        final Target target = Target.of(parameters, "orderId", "origClientOrderId");
+        final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         parameters.rejectUnknown();
         return find(request.account(), target.name()).thenCompose(found -> {
             if (found == null || !instrument.symbol().equals(found.symbol())) {
@@ -104,7 +104,7 @@ record AccountOrders(Core core, ClientIdAliases aliases) {
     /** An account's open orders, oldest first; instrument 0 stands for all instruments. */
     CompletableFuture<List<OrderRecord>> open(final long account, final int instrumentId) {
         final OrderFilter open = OrderFilter.open(account, instrumentId, MAX_OPEN);
-        return core.readModel().allOpen(open, 0, core.readWait()).thenApply(AccountOrders::oldestFirst);
+        return core.readModel().allOpen(open, 0, core.readWait()).thenApply(SpotOrderQueries::oldestFirst);
     }
 
     /** An account's orders of any status, oldest first; instrument 0 stands for all instruments. */

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
  * connection whose id is the same on every gateway. They are cancelled when the grace period passes without a
  * reconnect, or immediately on logout.
  */
-final class ConnectionWatch {
+final class FixConnectionWatch {
     private final FixClient client;
     private final ConnectionHandle hold;
     private final long connectionId;
 
-    ConnectionWatch(final FixClient client, final OrderParts parts) {
+    FixConnectionWatch(final FixClient client, final OrderParts parts) {
         this.client = client;
         this.hold = new ConnectionHandle(
                 parts.connections(), parts.connectionsLoop(), error -> client.logout(error.message()));

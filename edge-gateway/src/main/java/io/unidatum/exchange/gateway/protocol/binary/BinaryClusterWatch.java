@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * is too late for sessions with shorter heartbeat intervals, so the cluster is probed for them. Confined to the binary
  * port's event loop. Times come from {@link System#nanoTime()}.
  */
-final class ClusterWatch {
+final class BinaryClusterWatch {
     /** How often the cluster client probes an idle cluster by itself. */
     private static final long CLIENT_PROBE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -23,7 +23,7 @@ final class ClusterWatch {
     private long probedNs;
 
     /** {@code probe} sends the cluster a request without waiting for its response. */
-    ClusterWatch(
+    BinaryClusterWatch(
             final BooleanSupplier isConnected,
             final LongSupplier silenceNs,
             final BooleanSupplier isViewCurrent,

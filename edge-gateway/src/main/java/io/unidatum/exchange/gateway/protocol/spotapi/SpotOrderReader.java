@@ -19,11 +19,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** Reads new orders. Stateless. */
-final class NewOrders {
+final class SpotOrderReader {
     private static final int MAX_BIPS = 9_999;
     private static final int NAME_BYTES = 11;
 
-    private NewOrders() {}
+    private SpotOrderReader() {}
 
     /** Parses an order and consumes its parameters. */
     static OrderSpec read(final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {

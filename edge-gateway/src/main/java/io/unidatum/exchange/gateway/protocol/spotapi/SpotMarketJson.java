@@ -6,29 +6,29 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.market.BookSide;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.market.Market;
+import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /** Renders books and tickers for the spot API's REST endpoints and streams. Confined to the market hub's event loop. */
-public final class MarketJson {
-    private MarketJson() {}
+public final class SpotMarketJson {
+    private SpotMarketJson() {}
 
     /** Renders at most {@code depth} levels per side. */
-    public static ObjectNode depth(final Market market, final int depth) {
+    public static ObjectNode depth(final LiveMarket market, final int depth) {
         final ObjectNode json = Json.object().put("lastUpdateId", market.book().sequence());
         json.set("bids", levels(market.book().bids(), depth));
         json.set("asks", levels(market.book().asks(), depth));
         return json;
     }
 
-    static ObjectNode price(final Instrument instrument, final Market market) {
+    static ObjectNode price(final Instrument instrument, final LiveMarket market) {
         return symbol(instrument).put("price", Decimals.text(market.ticker().lastPrice()));
     }
 
-    static ObjectNode best(final Instrument instrument, final Market market) {
+    static ObjectNode best(final Instrument instrument, final LiveMarket market) {
         final ObjectNode json = symbol(instrument);
         putBest(json, market.book().bids(), "bidPrice", "bidQty");
         putBest(json, market.book().asks(), "askPrice", "askQty");
@@ -44,7 +44,7 @@ public final class MarketJson {
     }
 
     /** Renders the 24-hour ticker. */
-    static ObjectNode day(final Instrument instrument, final Market market, final boolean isFull) {
+    static ObjectNode day(final Instrument instrument, final LiveMarket market, final boolean isFull) {
         final FeedMessage.Ticker ticker = market.ticker();
         final ObjectNode json = symbol(instrument);
         if (isFull) {

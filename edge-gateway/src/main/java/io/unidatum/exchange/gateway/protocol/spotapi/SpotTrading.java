@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Places, amends and cancels orders. Thread safe. */
-record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderListJson lists) {
+record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderListJson lists) {
     private static final int MAX_CANCELLED = 1_000;
 
     /** A mass cancel spends at most a quarter of its turn on the lookup, so that no later order passes it over. */
@@ -47,7 +47,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
         final Parameters parameters = request.parameters();
         final boolean isNamed = parameters.has("newClientOrderId");
         final String responseType = parameters.word("newOrderRespType");
-        final OrderSpec order = NewOrders.read(parameters, request.caller(), core.instruments());
+        final OrderSpec order = SpotOrderReader.read(parameters, request.caller(), core.instruments());
         return new ParsedOrder(
                 core.instruments().find(order.instrumentId()),
                 order,
@@ -85,7 +85,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
 
     /** Cancels an order and places another in one command. If it fails with a reject, neither has happened. */
     CompletableFuture<Replaced> replace(
-            final Request request, final Target target, final String restriction, final ParsedOrder wanted) {
+            final Request request, final SpotTarget target, final String restriction, final ParsedOrder wanted) {
         final OrderStatus status = requiredStatus(restriction);
         final OrderRef renamed =
                 aliases.lastGiven(request.account(), target.name().clientOrderId());
@@ -115,7 +115,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     }
 
     /** Runs the checks of {@link #place} before the old order is cancelled. */
-    CompletableFuture<Void> checkReplacement(final Request request, final Target target, final OrderSpec order) {
+    CompletableFuture<Void> checkReplacement(final Request request, final SpotTarget target, final OrderSpec order) {
         return once.check(request, order).thenCompose(sized -> found(request, target, null, false)
                 // Errors about the old order are reported by the cancel.
                 .exceptionally(failure -> target.name())
@@ -146,7 +146,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     CompletableFuture<JsonNode> cancel(final Request request) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
-        final Target target = Target.of(parameters, "orderId", "origClientOrderId");
+        final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
         parameters.rejectUnknown();
@@ -156,7 +156,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     CompletableFuture<JsonNode> cancel(
             final Request request,
             final Instrument instrument,
-            final Target target,
+            final SpotTarget target,
             final String cancelId,
             final String restriction) {
         return cancelled(request, instrument, target, restriction)
@@ -169,7 +169,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     }
 
     private CompletableFuture<PlacedOrder> cancelled(
-            final Request request, final Instrument instrument, final Target target, final String restriction) {
+            final Request request, final Instrument instrument, final SpotTarget target, final String restriction) {
         final boolean isPlain = requiredStatus(restriction) == OrderStatus.NULL_VAL
                 && target.clientOrderId() == null
                 && aliases.lastGiven(request.account(), target.name().clientOrderId()) == null;
@@ -225,7 +225,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     CompletableFuture<JsonNode> amend(final Request request) {
         final Parameters parameters = request.parameters();
         final Instrument instrument = parameters.market(core.instruments());
-        final Target target = Target.of(parameters, "orderId", "origClientOrderId");
+        final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         final long quantity = parameters.requiredAmount("newQty");
         final String newName = parameters.text("newClientOrderId");
         if (newName != null) {
@@ -250,7 +250,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     private CompletableFuture<JsonNode> amend(
             final Request request,
             final Instrument instrument,
-            final Target target,
+            final SpotTarget target,
             final long quantity,
             final Alias alias) {
         return found(request, target, null, false)
@@ -280,7 +280,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
      * @param isUrgent whether to go on if those responses are late.
      */
     private CompletableFuture<OrderRef> found(
-            final Request request, final Target target, final String restriction, final boolean isUrgent) {
+            final Request request, final SpotTarget target, final String restriction, final boolean isUrgent) {
         final OrderStatus needed = requiredStatus(restriction);
         final boolean isById = target.name().orderId() != 0;
         final OrderRef given = aliases.lastGiven(
@@ -297,7 +297,7 @@ record Trading(Core core, IdempotentOrders once, ClientIdAliases aliases, OrderL
     }
 
     /** The checks are skipped if the order is not in the read model yet. */
-    private CompletableFuture<OrderRef> lookUp(final Request request, final Target target, final OrderStatus needed) {
+    private CompletableFuture<OrderRef> lookUp(final Request request, final SpotTarget target, final OrderStatus needed) {
         final long account = request.account();
         final OrderRef name = target.name();
         if (name.orderId() != 0 && needed == OrderStatus.NULL_VAL && target.clientOrderId() == null) {

@@ -14,22 +14,22 @@ import org.agrona.DirectBuffer;
  * Handles logon and logout: checks credentials, opens the logical connection and starts the private event stream. Runs
  * on the binary port's event loop; operations on logical connections are handed to their own loop.
  */
-final class LogonHandler {
+final class BinaryLogonHandler {
     /** The block of a Logon in the first version of the schema. */
     private static final int MIN_BLOCK_LENGTH = LogonDecoder.fencingTokenEncodingOffset();
 
-    private final LogonCheck check;
+    private final BinaryLogonCheck check;
     private final BinaryVerticle.Parts parts;
     private final EventStreams streams;
     private final BinaryVerticle server;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LogonDecoder logon = new LogonDecoder();
 
-    LogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final EventStreams streams) {
+    BinaryLogonHandler(final BinaryVerticle server, final BinaryVerticle.Parts parts, final EventStreams streams) {
         this.server = server;
         this.parts = parts;
         this.streams = streams;
-        this.check = new LogonCheck(parts.keys(), parts.testAccounts());
+        this.check = new BinaryLogonCheck(parts.keys(), parts.testAccounts());
     }
 
     /** Handles the client's first message; returns false if the session has ended because of it. */
@@ -54,7 +54,7 @@ final class LogonHandler {
             session.end(LogoutReason.EVENTS_UNAVAILABLE, "events are late here: log on elsewhere, or without events");
             return false;
         }
-        final LogonCheck.Result result = check.check(logon, session.serverNonce, session.address());
+        final BinaryLogonCheck.Result result = check.check(logon, session.serverNonce, session.address());
         final RejectCode code = result.code() != RejectCode.NULL_VAL
                 ? result.code()
                 : server.admit(session, result.caller().account()) ? RejectCode.NULL_VAL : RejectCode.TOO_MANY_SESSIONS;

@@ -13,28 +13,28 @@ import java.util.List;
 /**
  * A SQL query with the timeout of {@link History#prepare}. Parameters are bound in the order in which they are added.
  */
-public final class Query {
+public final class BoundQuery {
     private final Connection connection;
     private final String sql;
     private final List<Object> values = new ArrayList<>();
 
-    public Query(final Connection connection, final String sql) {
+    public BoundQuery(final Connection connection, final String sql) {
         this.connection = connection;
         this.sql = sql;
     }
 
-    public Query with(final Object... next) {
+    public BoundQuery with(final Object... next) {
         Collections.addAll(values, next);
         return this;
     }
 
     /** Adds the parameter of an optional condition. */
-    Query withIf(final boolean hasCondition, final Object value) {
+    BoundQuery withIf(final boolean hasCondition, final Object value) {
         return hasCondition ? with(value) : this;
     }
 
     /** Adds the parameters of {@link TimeBounds#condition}. */
-    Query withTimes(final Span span) {
+    BoundQuery withTimes(final Span span) {
         return withIf(span.fromNs() > 0, TimeBounds.time(span.fromNs()))
                 .withIf(span.beforeNs() < Long.MAX_VALUE, TimeBounds.time(span.beforeNs()));
     }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import org.junit.jupiter.api.Test;
 
-class AdmissionTest {
+class OrderAdmissionTest {
     private static final Caller CALLER = Caller.ofTestAccount(1_001);
     private static final String ADMITTED = "admitted";
     private static final String OVERLOADED = "OVERLOADED";
@@ -18,8 +18,8 @@ class AdmissionTest {
     private boolean isWindowFull;
     private final OrderBacklog backlog = new OrderBacklog(1, () -> nowNs);
     private final OrderRateLimit rateLimit = new OrderRateLimit(100, 0, account -> account, () -> nowNs);
-    private final Admission admission =
-            new Admission(new ApiKeyDirectory(), rateLimit, backlog, () -> isWindowFull, () -> nowNs);
+    private final OrderAdmission admission =
+            new OrderAdmission(new ApiKeyDirectory(), rateLimit, backlog, () -> isWindowFull, () -> nowNs);
 
     @Test
     void shouldRefuseNewOrdersUnderOverloadWithoutChargingOrRememberingThem() {

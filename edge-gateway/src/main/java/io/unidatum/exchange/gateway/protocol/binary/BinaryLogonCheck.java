@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * Authenticates Logon messages. The signature covers the connection's nonce, so a captured Logon cannot be replayed on
  * another connection. Thread safe.
  */
-record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
+record BinaryLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     private static final int MIN_HEARTBEAT_MS = 100;
     private static final int MAX_HEARTBEAT_MS = 60_000;
 

@@ -31,7 +31,7 @@ import quickfix.field.Username;
  * Authenticates and validates Logon messages. Username holds the API key, and RawData the HMAC-SHA256, under the key's
  * secret, of MsgType, SenderCompID, TargetCompID, MsgSeqNum and SendingTime as sent, separated by SOH. Thread safe.
  */
-record LogonCheck(KeyCheck keys, TestAccounts testAccounts) {
+record FixLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
     /** The exchange's CompID in every session. */
     static final String COMP_ID = "SPOT";
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ClusterWatchTest {
+class FixClusterWatchTest {
     private long silenceNs;
     private boolean isBehind;
     private final ClusterContact contact = new ClusterContact(() -> silenceNs, () -> isBehind);
@@ -16,7 +16,7 @@ class ClusterWatchTest {
     @ParameterizedTest
     @CsvSource({"1, 1750", "2, 3750", "30, 5000"})
     void shouldTellOfSilenceOnceAndOfItsEnd(final int heartbeatS, final long limitMs) {
-        final ClusterWatch watch = new ClusterWatch(contact, heartbeatS, 0);
+        final FixClusterWatch watch = new FixClusterWatch(contact, heartbeatS, 0);
         silenceNs = MILLISECONDS.toNanos(limitMs);
         assertThat(watch.poll(0)).isNull();
 
@@ -30,7 +30,7 @@ class ClusterWatchTest {
 
     @Test
     void shouldTellOfAJournalThatStaysOutOfReach() {
-        final ClusterWatch watch = new ClusterWatch(contact, 30, 0);
+        final FixClusterWatch watch = new FixClusterWatch(contact, 30, 0);
         isBehind = true;
 
         assertThat(watch.poll(SECONDS.toNanos(5))).isNull();

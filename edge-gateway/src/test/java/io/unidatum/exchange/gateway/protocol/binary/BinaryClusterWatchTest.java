@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ClusterWatchTest {
+class BinaryClusterWatchTest {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private long nowNs;
@@ -13,8 +13,8 @@ class ClusterWatchTest {
     private boolean isViewCurrent = true;
     private int probes;
 
-    private final ClusterWatch watch =
-            new ClusterWatch(() -> true, () -> nowNs - answeredNs, () -> isViewCurrent, () -> probes++);
+    private final BinaryClusterWatch watch =
+            new BinaryClusterWatch(() -> true, () -> nowNs - answeredNs, () -> isViewCurrent, () -> probes++);
 
     @Test
     void shouldBeStaleWithinTwoIntervalsOfTheLastAnswerAndRecoverWithTheNext() {

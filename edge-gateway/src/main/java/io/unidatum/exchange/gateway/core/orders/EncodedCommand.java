@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An encoded command that occupies the first {@code length} bytes of the buffer. */
-record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
+record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
 
@@ -52,13 +52,13 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         }
     }
 
-    static Command newOrder(final Header header, final OrderSpec order) {
+    static EncodedCommand newOrder(final Header header, final OrderSpec order) {
         final CommandEncoder command = header.encoder(CAPACITY);
         OrderSpecCodec.encode(order, command.newOrder());
         return of(header, command);
     }
 
-    static Command list(final Header header, final OrderListRequest list) {
+    static EncodedCommand list(final Header header, final OrderListRequest list) {
         final CommandEncoder command = header.encoder(GROUP_CAPACITY);
         final NewOrderListEncoder encoder =
                 command.newOrderList().listType(list.type()).clientListId(list.clientListId());
@@ -71,7 +71,7 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command replace(final Header header, final Cancellation old, final OrderSpec order) {
+    static EncodedCommand replace(final Header header, final Cancellation old, final OrderSpec order) {
         final CommandEncoder command = header.encoder(GROUP_CAPACITY);
         final ReplaceOrderEncoder encoder = command.replaceOrder()
                 .orderId(old.order().orderId())
@@ -83,11 +83,11 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command test(final Header header, final Command tested) {
+    static EncodedCommand test(final Header header, final EncodedCommand tested) {
         final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
         envelope.testOrder();
         envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
-        return new Command(envelope.buffer(), envelope.length() + tested.length(), header.identity(), Turn.NONE);
+        return new EncodedCommand(envelope.buffer(), envelope.length() + tested.length(), header.identity(), Turn.NONE);
     }
 
     /** An entry of a repeating group of orders has the layout of a NewOrder without its command header. */
@@ -97,19 +97,19 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
     }
 
     /** Encodes a {@linkplain OrderListRequest#isPlainPair plain pair}. */
-    static Command oco(final Header header, final OrderListRequest pair) {
+    static EncodedCommand oco(final Header header, final OrderListRequest pair) {
         final CommandEncoder command = header.encoder(CAPACITY);
         OrderSpecCodec.encode(pair.first(), pair.last(), command.newOco());
         return of(header, command);
     }
 
-    static Command cancel(final Header header, final OrderRef target) {
+    static EncodedCommand cancel(final Header header, final OrderRef target) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
         return of(header, command);
     }
 
-    static Command amend(final Header header, final OrderRef target, final AmendRequest terms) {
+    static EncodedCommand amend(final Header header, final OrderRef target, final AmendRequest terms) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.amendOrder()
                 .orderId(target.orderId())
@@ -121,19 +121,19 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
     }
 
     /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
-    static Command massCancel(final Header header, final int instrumentId, final Side side) {
+    static EncodedCommand massCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.massCancel().instrumentId(instrumentId).side(side);
         return of(header, command);
     }
 
-    static Command firmMassCancel(final Header header, final int instrumentId, final Side side) {
+    static EncodedCommand firmMassCancel(final Header header, final int instrumentId, final Side side) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.firmMassCancel().instrumentId(instrumentId).side(side);
         return of(header, command);
     }
 
-    static Command massQuote(final Header header, final QuoteRequest quote) {
+    static EncodedCommand massQuote(final Header header, final QuoteRequest quote) {
         final CommandEncoder command = header.encoder(GROUP_CAPACITY);
         final MassQuoteEncoder encoder = command.massQuote();
         encoder.instrumentId(quote.instrument().instrumentId()).selfTradePrevention(quote.prevention());
@@ -149,13 +149,13 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command killSwitch(final Header header, final String reason) {
+    static EncodedCommand killSwitch(final Header header, final String reason) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.killSwitch().reason(reason);
         return of(header, command);
     }
 
-    static Command withdrawal(final Header header, final int assetId, final WithdrawalRequest withdrawal) {
+    static EncodedCommand withdrawal(final Header header, final int assetId, final WithdrawalRequest withdrawal) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.requestWithdrawal()
                 .assetId(assetId)
@@ -165,7 +165,7 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command protection(final Header header, final ProtectionView protection) {
+    static EncodedCommand protection(final Header header, final ProtectionView protection) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setMakerProtection()
                 .instrumentId(protection.instrumentId())
@@ -175,13 +175,13 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command subAccount(final Header header, final long subAccount, final String name) {
+    static EncodedCommand subAccount(final Header header, final long subAccount, final String name) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setSubAccount().subAccount(subAccount).name(name);
         return of(header, command);
     }
 
-    static Command limits(final Header header, final FirmRequests.Limits request) {
+    static EncodedCommand limits(final Header header, final FirmRequests.Limits request) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setAccountLimits()
                 .instrumentId(request.instrumentId())
@@ -192,7 +192,7 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
+    static EncodedCommand transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.transfer()
                 .fromAccount(transfer.from())
@@ -202,19 +202,19 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    static Command deadManTimer(final Header header, final long timeoutNs) {
+    static EncodedCommand deadManTimer(final Header header, final long timeoutNs) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setDeadManTimer().timeoutNs(timeoutNs);
         return of(header, command);
     }
 
-    static Command firmDeadManTimer(final Header header, final long timeoutNs) {
+    static EncodedCommand firmDeadManTimer(final Header header, final long timeoutNs) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setFirmDeadManTimer().timeoutNs(timeoutNs);
         return of(header, command);
     }
 
-    static Command connection(
+    static EncodedCommand connection(
             final Header header, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setConnection()
@@ -224,8 +224,8 @@ record Command(DirectBuffer buffer, int length, CommandIdentity identity, Turn t
         return of(header, command);
     }
 
-    private static Command of(final Header header, final CommandEncoder command) {
-        return new Command(
+    private static EncodedCommand of(final Header header, final CommandEncoder command) {
+        return new EncodedCommand(
                 command.buffer(),
                 command.length(),
                 header.identity(),

@@ -14,7 +14,7 @@ import quickfix.IncorrectTagValue;
 import quickfix.Message;
 
 /** Places single orders. The journal reports accepted orders; only rejects and repetitions are answered here. */
-final class NewOrders {
+final class SingleOrders {
     private static final ApiError NAME_USED = new ApiError(
             409,
             RejectReason.DUPLICATE_CLIENT_ORDER_ID.name(),
@@ -23,7 +23,7 @@ final class NewOrders {
     private final OrderReader reader;
     private final IdempotentOrders once;
 
-    NewOrders(final Core core, final IdempotentOrders once) {
+    SingleOrders(final Core core, final IdempotentOrders once) {
         this.reader = new OrderReader(core.instruments());
         this.once = once;
     }

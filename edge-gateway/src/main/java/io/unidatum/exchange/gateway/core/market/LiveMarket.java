@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The market data of one instrument, and its subscribers. Confined to the hub's event loop. */
-public final class Market {
+public final class LiveMarket {
 
     private static final long NOTHING = -1;
     private static final int MAX_EXACT_DEPTHS = 64;
@@ -33,14 +33,14 @@ public final class Market {
     private long lastPrice;
     private long missingAfter = NOTHING;
 
-    Market(final int instrumentId, final OrderSource source, final BacklogBudget budget) {
+    LiveMarket(final int instrumentId, final OrderSource source, final BacklogBudget budget) {
         this.instrumentId = instrumentId;
         this.orders = new Level3Book(this, source);
         this.completeFeed = new CompleteFeed(this, source, budget);
     }
 
     /** Sets the symbol, which the feeds' messages do not carry. */
-    Market named(final String name) {
+    LiveMarket named(final String name) {
         symbol = name;
         return this;
     }

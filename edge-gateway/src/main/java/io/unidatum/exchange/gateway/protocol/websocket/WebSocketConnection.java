@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The socket, subscriptions and identity of one client. Confined to the server's event loop. */
-final class Connection extends ClientWebSocket implements MarketListener, ConnectionHolder {
+final class WebSocketConnection extends ClientWebSocket implements MarketListener, ConnectionHolder {
     static final short SUPERSEDED = 4001;
     static final short NO_PONG = 4002;
     static final short KEY_CHANGED = 4003;
@@ -40,7 +40,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
     /** Identifies a subscription. The interval is null except for candles. */
     record Key(Channel channel, String symbol, CandleInterval interval) {}
 
-    Connection(final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
+    WebSocketConnection(final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
         super(socket, channel);
         this.id = id;
         this.address = address;
@@ -146,7 +146,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
         return new MarketListener() {
             @Override
             public boolean isWritable() {
-                return Connection.this.isWritable();
+                return WebSocketConnection.this.isWritable();
             }
 
             @Override
@@ -156,7 +156,7 @@ final class Connection extends ClientWebSocket implements MarketListener, Connec
 
             @Override
             public void confirm(final MarketMessage confirmation) {
-                Connection.this.send(confirmation);
+                WebSocketConnection.this.send(confirmation);
             }
         };
     }

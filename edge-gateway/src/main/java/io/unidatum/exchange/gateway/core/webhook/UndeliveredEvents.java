@@ -24,7 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Reads a webhook's undelivered events from the ledger's tables, in REST's JSON format. Stateless. */
-final class AccountEvents {
+final class UndeliveredEvents {
     static final String WRITTEN = "SELECT coalesce(max(sequence), 0) FROM journal_position WHERE consumer = 'ledger'";
 
     private static final int PAGE = 100;
@@ -67,7 +67,7 @@ final class AccountEvents {
             WHERE $side_account = ANY (ARRAY[?]) AND transfer_id > ? - $offset
             ORDER BY $side_account, transfer_id LIMIT ?""";
 
-    private AccountEvents() {}
+    private UndeliveredEvents() {}
 
     /** An event to deliver. The position is as in {@link AccountChange}, and the trade id is 0 except for fills. */
     record Event(String type, long position, long timeNs, long tradeId, ObjectNode data) {
@@ -107,7 +107,7 @@ final class AccountEvents {
                 found.addAll(Sql.list(
                         connection,
                         sql,
-                        AccountEvents::fill,
+                        UndeliveredEvents::fill,
                         new Long[] {account},
                         firstTrade,
                         webhook.position(),
@@ -120,14 +120,14 @@ final class AccountEvents {
                     .orElse(firstTrade);
         }
         if (webhook.events().contains("deposit")) {
-            found.addAll(Sql.list(connection, DEPOSITS, AccountEvents::deposit, account, after, PAGE));
+            found.addAll(Sql.list(connection, DEPOSITS, UndeliveredEvents::deposit, account, after, PAGE));
         }
         if (webhook.events().contains("withdrawal")) {
             found.addAll(Sql.list(connection, WITHDRAWALS, row -> withdrawal(row, networks), account, after, PAGE));
         }
         if (webhook.events().contains("transfer")) {
             for (final String sql : List.of(transfers("from", 0), transfers("to", 1))) {
-                found.addAll(Sql.list(connection, sql, AccountEvents::transfer, account, after, PAGE));
+                found.addAll(Sql.list(connection, sql, UndeliveredEvents::transfer, account, after, PAGE));
             }
         }
         final List<Event> events = found.stream()
