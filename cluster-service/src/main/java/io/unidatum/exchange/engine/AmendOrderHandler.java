@@ -205,12 +205,12 @@ public final class AmendOrderHandler implements CommandHandler {
         // Unless the order is only reduced, charge all of it to the amending key. Otherwise a key could bypass its
         // limit by amending orders placed with other keys.
         final boolean keepsBudget = inPlace || isExempt(order, command);
-        final Budget budget =
+        final KeySpendingLimit budget =
                 keepsBudget ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
         // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
         // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
         final boolean isUnbounded = budget != null && budget != order.budget && order.openEntry() != null;
-        if (isUnbounded || !Budget.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
+        if (isUnbounded || !KeySpendingLimit.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
         account.hold(order.heldAsset(), hold - holder.hold);
@@ -338,7 +338,7 @@ public final class AmendOrderHandler implements CommandHandler {
         }
         final long stopTicks = newStopTicks(order);
         return order.isMarket() && stopTicks != order.stopTicks
-                ? Protection.ticks(order.instrument, order.side(), stopTicks)
+                ? ProtectionPrice.ticks(order.instrument, order.side(), stopTicks)
                 : order.price();
     }
 

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** API keys by id. Gateways use them for authentication; their spending limits are in {@link Budgets}. */
+/** API keys by id. Gateways use them for authentication; their spending limits are in {@link SpendingLimitRegistry}. */
 public final class ApiKeys {
     /**
      * The current state of a key. {@code permissions} holds ApiPermissions bits. An {@code expireTime} of 0 means no

@@ -45,7 +45,7 @@ public final class BulkCancellation {
      * @return the number of orders that are left to purges.
      */
     public int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
-        final OrderSelection selection = new OrderSelection(
+        final SelectedOrderIds selection = new SelectedOrderIds(
                 state, order -> (instrument == null || order.instrument == instrument) && sides.contains(order));
         if (!needsPurge(selection.size())) {
             cancellation.cancel(selection.sortedIds(), CancelReason.OPERATOR);
@@ -78,7 +78,7 @@ public final class BulkCancellation {
         return orders > purges.threshold && state.cancelsInSlices();
     }
 
-    private static void cover(final Purge purge, final OrderSides sides, final OrderSelection selection) {
+    private static void cover(final Purge purge, final OrderSides sides, final SelectedOrderIds selection) {
         if (sides != OrderSides.SELL) {
             purge.cover(true, selection.ids(purge.instrument, true));
         }

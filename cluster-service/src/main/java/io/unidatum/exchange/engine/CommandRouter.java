@@ -66,7 +66,7 @@ public final class CommandRouter {
     private final ExchangeState state;
     private final Route[] routes = new Route[MAX_TEMPLATE_ID + 1];
     private final GenesisHandler genesis;
-    private final ConnectionWatch connectionWatch;
+    private final DisconnectWatch connectionWatch;
     private final SetDeadManTimerHandler deadManTimer;
     private final DueWork dueWork;
     private final BulkCancellation bulkCancellation;
@@ -100,7 +100,7 @@ public final class CommandRouter {
                 state, markets, new CallAuction(markets, settlement, state, execution.entrants()), execution);
         execution.market(market);
         genesis = new GenesisHandler(state, admin, accounts);
-        connectionWatch = new ConnectionWatch(state, protection, cancellation);
+        connectionWatch = new DisconnectWatch(state, protection, cancellation);
         deadManTimer = new SetDeadManTimerHandler(state, protection, cancellation);
         dueWork = new DueWork(
                 state.deadlines,
@@ -245,7 +245,7 @@ public final class CommandRouter {
         return genesis.operatorKey(command);
     }
 
-    public ConnectionWatch connectionWatch() {
+    public DisconnectWatch connectionWatch() {
         return connectionWatch;
     }
 

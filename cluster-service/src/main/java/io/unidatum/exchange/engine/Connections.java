@@ -7,10 +7,10 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** The open and lost connections, indexed by account and by cluster session. */
 public final class Connections {
-    private static final Comparator<Connection> BY_ACCOUNT_AND_ID =
-            Comparator.comparingLong(Connection::timedId).thenComparingLong(Connection::timedSubId);
+    private static final Comparator<WatchedConnection> BY_ACCOUNT_AND_ID =
+            Comparator.comparingLong(WatchedConnection::timedId).thenComparingLong(WatchedConnection::timedSubId);
 
-    private final Long2ObjectHashMap<TreeSet<Connection>> bySession = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<TreeSet<WatchedConnection>> bySession = new Long2ObjectHashMap<>();
     private int size;
 
     int size() {
@@ -18,8 +18,8 @@ public final class Connections {
     }
 
     /** Finds an account's connection; null if it is not open. */
-    public Connection get(final Account account, final long id) {
-        Connection connection = account.firstConnection;
+    public WatchedConnection get(final Account account, final long id) {
+        WatchedConnection connection = account.firstConnection;
         while (connection != null && connection.id != id) {
             connection = connection.next;
         }
@@ -39,17 +39,17 @@ public final class Connections {
 
     static int countOf(final Account account) {
         int count = 0;
-        for (Connection connection = account.firstConnection; connection != null; connection = connection.next) {
+        for (WatchedConnection connection = account.firstConnection; connection != null; connection = connection.next) {
             count++;
         }
         return count;
     }
 
     /** Adds a connection, which must not already exist. */
-    public Connection open(final Account account, final long id, final long clusterSessionId) {
-        final Connection opened = new Connection(account, id);
-        Connection before = null;
-        Connection after = account.firstConnection;
+    public WatchedConnection open(final Account account, final long id, final long clusterSessionId) {
+        final WatchedConnection opened = new WatchedConnection(account, id);
+        WatchedConnection before = null;
+        WatchedConnection after = account.firstConnection;
         while (after != null && Long.compareUnsigned(after.id, id) < 0) {
             before = after;
             after = after.next;
@@ -65,17 +65,17 @@ public final class Connections {
         return opened;
     }
 
-    public void move(final Connection connection, final long clusterSessionId) {
+    public void move(final WatchedConnection connection, final long clusterSessionId) {
         detach(connection);
         attach(connection, clusterSessionId);
     }
 
-    public void close(final Connection connection) {
+    public void close(final WatchedConnection connection) {
         final Account account = connection.account;
         if (account.firstConnection == connection) {
             account.firstConnection = connection.next;
         } else {
-            Connection before = account.firstConnection;
+            WatchedConnection before = account.firstConnection;
             while (before.next != connection) {
                 before = before.next;
             }
@@ -86,14 +86,14 @@ public final class Connections {
     }
 
     /** Connections opened through a session by account, then id, in a new list. */
-    public List<Connection> ofSession(final long clusterSessionId) {
-        final TreeSet<Connection> connections = bySession.get(clusterSessionId);
+    public List<WatchedConnection> ofSession(final long clusterSessionId) {
+        final TreeSet<WatchedConnection> connections = bySession.get(clusterSessionId);
         return connections == null ? List.of() : List.copyOf(connections);
     }
 
-    private void attach(final Connection connection, final long clusterSessionId) {
+    private void attach(final WatchedConnection connection, final long clusterSessionId) {
         connection.clusterSessionId = clusterSessionId;
-        TreeSet<Connection> connections = bySession.get(clusterSessionId);
+        TreeSet<WatchedConnection> connections = bySession.get(clusterSessionId);
         if (connections == null) {
             connections = new TreeSet<>(BY_ACCOUNT_AND_ID);
             bySession.put(clusterSessionId, connections);
@@ -101,8 +101,8 @@ public final class Connections {
         connections.add(connection);
     }
 
-    private void detach(final Connection connection) {
-        final TreeSet<Connection> connections = bySession.get(connection.clusterSessionId);
+    private void detach(final WatchedConnection connection) {
+        final TreeSet<WatchedConnection> connections = bySession.get(connection.clusterSessionId);
         connections.remove(connection);
         if (connections.isEmpty()) {
             bySession.remove(connection.clusterSessionId);

@@ -10,7 +10,7 @@ public final class Deadlines {
 
     public final DeadlineHeap<Expiries> expiries = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this::refresh);
-    public final DeadlineHeap<Connection> connections = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<WatchedConnection> connections = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this::refresh);
 

@@ -16,7 +16,7 @@ public final class DueWork {
     private final SnapshotBarrier barrier;
     private final Action<Expiries> orderExpiry;
     private final Action<Account> deadManTimer;
-    private final Action<Connection> connectionGrace;
+    private final Action<WatchedConnection> connectionGrace;
     private final Action<Instrument> instrumentStatus;
     private final Action<FirmVolume> tierReview;
 
@@ -25,7 +25,7 @@ public final class DueWork {
             final SnapshotBarrier barrier,
             final Action<Expiries> orderExpiry,
             final Action<Account> deadManTimer,
-            final Action<Connection> connectionGrace,
+            final Action<WatchedConnection> connectionGrace,
             final Action<Instrument> instrumentStatus,
             final Action<FirmVolume> tierReview) {
         this.deadlines = deadlines;

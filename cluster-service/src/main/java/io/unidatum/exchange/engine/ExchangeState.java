@@ -13,8 +13,8 @@ public final class ExchangeState extends VersionGates {
     public final AccountRegistry accounts = new AccountRegistry(barrier);
     public final ApiKeys apiKeys = new ApiKeys(barrier);
     public final OrderPool orderPool = new OrderPool();
-    public final AccountOrders accountOrders = new AccountOrders(orderPool);
-    public final Budgets budgets = new Budgets(barrier, accountOrders);
+    public final AccountOrderLists accountOrders = new AccountOrderLists(orderPool);
+    public final SpendingLimitRegistry budgets = new SpendingLimitRegistry(barrier, accountOrders);
     public final DepositRegistry deposits = new DepositRegistry();
     public final Withdrawals withdrawals = new Withdrawals(barrier);
     public final AccountPositions positions = new AccountPositions();

@@ -42,7 +42,7 @@ public final class ExchangeStateMachine {
     private final DueWork dueWork;
     private final TriggerCascade cascade;
     private final BatchReader batch;
-    private final BalancesPage balances;
+    private final BalancesPageWriter balances;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
     private final RecordStateHashHandler stateHashRecorder;
@@ -88,7 +88,7 @@ public final class ExchangeStateMachine {
                 state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
         batch = new BatchReader(state, router);
-        balances = new BalancesPage(state);
+        balances = new BalancesPageWriter(state);
     }
 
     /**

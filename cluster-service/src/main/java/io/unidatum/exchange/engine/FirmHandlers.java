@@ -96,8 +96,8 @@ public final class FirmHandlers {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final Budget budget = state.budgets.of(master, command.actor(), asset);
-        if (!Budget.covers(budget, amount, command.now())) {
+        final KeySpendingLimit budget = state.budgets.of(master, command.actor(), asset);
+        if (!KeySpendingLimit.covers(budget, amount, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
 

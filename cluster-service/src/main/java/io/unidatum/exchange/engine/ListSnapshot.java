@@ -16,7 +16,7 @@ final class ListSnapshot {
     }
 
     /** The open orders of lists, by account and id. */
-    static List<EngineOrder> orders(final List<Account> accounts, final AccountOrders accountOrders) {
+    static List<EngineOrder> orders(final List<Account> accounts, final AccountOrderLists accountOrders) {
         final List<EngineOrder> listed = new ArrayList<>();
         for (final Account account : accounts) {
             for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {

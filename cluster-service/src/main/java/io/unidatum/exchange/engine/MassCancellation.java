@@ -11,7 +11,7 @@ public final class MassCancellation {
     private static final int INITIAL_CAPACITY = 1024;
 
     private final ExchangeState state;
-    private final AccountOrders accountOrders;
+    private final AccountOrderLists accountOrders;
     private final OrderExecution execution;
     private long[] ids = new long[INITIAL_CAPACITY];
     private int count;
@@ -44,7 +44,7 @@ public final class MassCancellation {
     }
 
     /** Cancels the open orders that were sent under an account's connection. */
-    void cancel(final Connection connection) {
+    void cancel(final WatchedConnection connection) {
         count = 0;
         for (EngineOrder order = accountOrders.first(connection.account);
                 order != null;

@@ -155,7 +155,7 @@ public final class NewOcoHandler implements CommandHandler {
 
     private RejectReason checkCover(final EngineOrder limitLeg, final EngineOrder stopLeg) {
         if (stopLeg.isMarket()) {
-            final long ticks = Protection.ticks(stopLeg.instrument, stopLeg.side(), stopLeg.stopTicks);
+            final long ticks = ProtectionPrice.ticks(stopLeg.instrument, stopLeg.side(), stopLeg.stopTicks);
             if (ticks == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }

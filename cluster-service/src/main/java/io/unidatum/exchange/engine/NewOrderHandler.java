@@ -111,7 +111,7 @@ public final class NewOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkSpending(final EngineOrder order, final Command command) {
-        final Budget budget = acceptance.budgetOf(order, command);
+        final KeySpendingLimit budget = acceptance.budgetOf(order, command);
         return budget == null || order.hold - draft.replaced.released(budget) <= budget.remaining(command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;

@@ -7,7 +7,7 @@ public final class OpenOrders {
     private final OrderPool orders;
     private final OrderIndex byId;
     private final ClientOrderIndex byClientId;
-    private final AccountOrders byAccount;
+    private final AccountOrderLists byAccount;
     private final AccountPositions positions;
     private final OpenQuantities quantities;
     private final SnapshotBarrier barrier;
@@ -15,7 +15,7 @@ public final class OpenOrders {
     OpenOrders(
             final OrderPool orders,
             final KeyedHash hashing,
-            final AccountOrders byAccount,
+            final AccountOrderLists byAccount,
             final AccountPositions positions,
             final OpenQuantities quantities,
             final SnapshotBarrier barrier) {
@@ -77,7 +77,7 @@ public final class OpenOrders {
         quantities.recount(order);
     }
 
-    /** Adds an order from a snapshot. The caller must call {@link AccountOrders#sort} after loading all orders. */
+    /** Adds an order from a snapshot. The caller must call {@link AccountOrderLists#sort} after loading all orders. */
     public void restore(final EngineOrder order) {
         index(order);
         byAccount.append(order);

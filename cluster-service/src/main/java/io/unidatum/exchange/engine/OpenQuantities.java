@@ -6,9 +6,9 @@ package io.unidatum.exchange.engine;
  */
 public final class OpenQuantities {
     private final AccountPositions positions;
-    private final AccountOrders accountOrders;
+    private final AccountOrderLists accountOrders;
 
-    OpenQuantities(final AccountPositions positions, final AccountOrders accountOrders) {
+    OpenQuantities(final AccountPositions positions, final AccountOrderLists accountOrders) {
         this.accountOrders = accountOrders;
         this.positions = positions;
     }

@@ -15,13 +15,13 @@ public final class OrderAcceptance {
     }
 
     /** Returns the spending limit that the command's order would be charged to, or null if there is none. */
-    Budget budgetOf(final EngineOrder order, final Command command) {
+    KeySpendingLimit budgetOf(final EngineOrder order, final Command command) {
         return state.budgets.of(order.account, command.actor(), order.heldAsset());
     }
 
     /** Checks the order's hold against the spending limit of the command's API key. */
     RejectReason checkSpending(final EngineOrder order, final Command command) {
-        return Budget.covers(budgetOf(order, command), order.hold, command.now())
+        return KeySpendingLimit.covers(budgetOf(order, command), order.hold, command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }

@@ -137,7 +137,7 @@ final class OrderDraft {
             order.prevention(SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         }
         if (order.isMarket()) {
-            final long ticks = Protection.ticks(
+            final long ticks = ProtectionPrice.ticks(
                     order.instrument, order.side(), order.isConditional() ? order.stopTicks : entry.price());
             if (ticks == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
@@ -251,7 +251,7 @@ final class OrderDraft {
         if (!order.isMarket()) {
             return RejectReason.NONE;
         }
-        final long ticks = Protection.ticks(instrument, order.side(), from);
+        final long ticks = ProtectionPrice.ticks(instrument, order.side(), from);
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }

@@ -40,7 +40,7 @@ public final class ProtectionEvents {
                 limitsChanged.buffer(), limitsChanged.offset() + AccountLimitsChangedEncoder.reasonEncodingOffset());
     }
 
-    public void connectionChanged(final Connection connection, final ConnectionState state) {
+    public void connectionChanged(final WatchedConnection connection, final ConnectionState state) {
         connectionChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),

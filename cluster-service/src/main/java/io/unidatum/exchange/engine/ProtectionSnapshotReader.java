@@ -61,7 +61,7 @@ final class ProtectionSnapshotReader {
     private void readConnection() {
         final Account account = state.accounts.get(connection.account());
         check(account != null, "a connection belongs to an unknown account");
-        final Connection restored =
+        final WatchedConnection restored =
                 state.connections.open(account, connection.connectionId(), connection.clusterSessionId());
         restored.sessionId = connection.sessionId();
         restored.gracePeriodNs = connection.gracePeriodNs();

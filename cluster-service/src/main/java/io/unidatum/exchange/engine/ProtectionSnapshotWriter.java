@@ -31,7 +31,7 @@ final class ProtectionSnapshotWriter {
     }
 
     void connections(final Account account) {
-        for (Connection each = account.firstConnection; each != null; each = each.next) {
+        for (WatchedConnection each = account.firstConnection; each != null; each = each.next) {
             connectionState
                     .wrapAndApplyHeader(output.buffer(), 0, output.header())
                     .account(account.id)

@@ -37,7 +37,7 @@ final class PurgeSnapshot {
         if (state.purges.isEmpty()) {
             return;
         }
-        final OrderSelection selection = new OrderSelection(state, PurgeSnapshot::isCovered);
+        final SelectedOrderIds selection = new SelectedOrderIds(state, PurgeSnapshot::isCovered);
         state.purges.forEach(purge -> {
             refill(purge, true, selection);
             refill(purge, false, selection);
@@ -48,7 +48,7 @@ final class PurgeSnapshot {
         return order.instrument.isPurging() && order.instrument.purge().covers(order.isBuy());
     }
 
-    private static void refill(final Purge purge, final boolean isBuy, final OrderSelection selection) {
+    private static void refill(final Purge purge, final boolean isBuy, final SelectedOrderIds selection) {
         if (purge.covers(isBuy)) {
             purge.cover(isBuy, selection.ids(purge.instrument, isBuy));
         }

@@ -82,7 +82,7 @@ final class ReplacedOrders {
     }
 
     /** The amount of a spending limit that the cancellation would release. */
-    long released(final Budget budget) {
+    long released(final KeySpendingLimit budget) {
         long sum = survivor != null && survivor.budget == budget ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
             sum += orders[i].budget == budget ? orders[i].hold : 0;

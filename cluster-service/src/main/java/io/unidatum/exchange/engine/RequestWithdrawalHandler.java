@@ -47,8 +47,8 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final Budget budget = state.budgets.of(account, command.actor(), asset);
-        if (!Budget.covers(budget, amount + rules.fee(), command.now())) {
+        final KeySpendingLimit budget = state.budgets.of(account, command.actor(), asset);
+        if (!KeySpendingLimit.covers(budget, amount + rules.fee(), command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
         if (budget != null) {

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Encodes the responses to commands outside groups. The outcomes of a batch are concatenated. */
 public final class ResponseWriter {
     private static final int OUTCOME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandOutcomeEncoder.BLOCK_LENGTH;
-    private static final int CAPACITY = Math.max(GroupResponse.MAX_LENGTH, BalancesPage.MAX_LENGTH);
+    private static final int CAPACITY = Math.max(GroupResponse.MAX_LENGTH, BalancesPageWriter.MAX_LENGTH);
     private static final long OUTCOME_HEADER = LittleEndian.header(
             CommandOutcomeEncoder.BLOCK_LENGTH,
             CommandOutcomeEncoder.TEMPLATE_ID,

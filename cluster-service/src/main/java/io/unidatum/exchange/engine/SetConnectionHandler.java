@@ -10,9 +10,9 @@ import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 public final class SetConnectionHandler implements CommandHandler {
     private final SetConnectionDecoder decoder = new SetConnectionDecoder();
     private final ExchangeState state;
-    private final ConnectionWatch watch;
+    private final DisconnectWatch watch;
 
-    public SetConnectionHandler(final ExchangeState state, final ConnectionWatch watch) {
+    public SetConnectionHandler(final ExchangeState state, final DisconnectWatch watch) {
         this.state = state;
         this.watch = watch;
     }
@@ -31,13 +31,13 @@ public final class SetConnectionHandler implements CommandHandler {
         if (command.connectionId() == 0) {
             return RejectReason.MALFORMED;
         }
-        final Connection connection = state.connections.get(account, command.connectionId());
+        final WatchedConnection connection = state.connections.get(account, command.connectionId());
         return newState == ConnectionState.OPEN
                 ? open(account, connection, command)
                 : end(connection, newState, command.now());
     }
 
-    private RejectReason open(final Account account, final Connection connection, final Command command) {
+    private RejectReason open(final Account account, final WatchedConnection connection, final Command command) {
         final long gracePeriodNs = decoder.gracePeriodNs();
         if (gracePeriodNs < 0 || gracePeriodNs > ProtocolLimits.MAX_GRACE_PERIOD_NS) {
             return RejectReason.INVALID_DURATION;
@@ -53,7 +53,7 @@ public final class SetConnectionHandler implements CommandHandler {
         return RejectReason.NONE;
     }
 
-    private RejectReason end(final Connection connection, final ConnectionState newState, final long now) {
+    private RejectReason end(final WatchedConnection connection, final ConnectionState newState, final long now) {
         if (connection == null || connection.sessionId != decoder.sessionId()) {
             return RejectReason.UNKNOWN_CONNECTION;
         }

@@ -45,7 +45,7 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        final Budget present = state.budgets.find(apiKeyId, asset);
+        final KeySpendingLimit present = state.budgets.find(apiKeyId, asset);
         if (decoder.amount() < 0 || present == null && state.budgets.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;
         }
@@ -55,7 +55,7 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final Budget budget = present == null ? state.budgets.create(account, apiKeyId, asset) : present;
+        final KeySpendingLimit budget = present == null ? state.budgets.create(account, apiKeyId, asset) : present;
         budget.set(decoder.amount(), period, command.now());
         events.limitChanged(account, apiKeyId, budget);
         return RejectReason.NONE;

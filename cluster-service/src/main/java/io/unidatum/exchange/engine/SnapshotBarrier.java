@@ -15,7 +15,7 @@ public final class SnapshotBarrier {
 
         void preserve(Sender sender);
 
-        void preserve(Budget budget);
+        void preserve(KeySpendingLimit budget);
 
         void preserveApiKey(long id);
 
@@ -57,7 +57,7 @@ public final class SnapshotBarrier {
         return sender;
     }
 
-    public void preserve(final Budget budget) {
+    public void preserve(final KeySpendingLimit budget) {
         if (capture != null) {
             capture.preserve(budget);
         }
@@ -70,7 +70,7 @@ public final class SnapshotBarrier {
     public void preserveTimed(final Timed item) {
         if (item instanceof Account account) {
             preserve(account);
-        } else if (item instanceof Connection connection) {
+        } else if (item instanceof WatchedConnection connection) {
             preserve(connection.account);
         } else if (item instanceof FirmVolume volume) {
             preserve(volume.master);

@@ -109,7 +109,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
     }
 
     @Override
-    public void preserve(final Budget budget) {
+    public void preserve(final KeySpendingLimit budget) {
         if (budget.snapshotNumber != state.barrier.number) {
             budget.snapshotNumber = state.barrier.number;
             key.set(budget.apiKeyId, budget.asset.id);
@@ -131,7 +131,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
     }
 
     private void copyBudgets(final long id, final ApiKeys.ApiKey apiKey) {
-        for (final Budget budget : state.budgets.ofKey(id)) {
+        for (final KeySpendingLimit budget : state.budgets.ofKey(id)) {
             preserve(budget);
         }
     }

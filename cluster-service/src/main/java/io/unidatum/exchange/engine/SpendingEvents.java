@@ -6,7 +6,7 @@ import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedEncoder;
 
 /** Writes events for the spending limits of API keys. */
-public final class SpendingEvents implements Budgets.Listener {
+public final class SpendingEvents implements SpendingLimitRegistry.Listener {
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -19,7 +19,7 @@ public final class SpendingEvents implements Budgets.Listener {
     }
 
     /** Writes a key's new limit. A null budget means that all of its limits were removed. */
-    public void limitChanged(final Account account, final long apiKeyId, final Budget budget) {
+    public void limitChanged(final Account account, final long apiKeyId, final KeySpendingLimit budget) {
         limitChanged
                 .wrapAndApplyHeader(framer.buffer(), next(SpendingLimitChangedEncoder.BLOCK_LENGTH), header)
                 .account(account.id)
@@ -32,7 +32,7 @@ public final class SpendingEvents implements Budgets.Listener {
     }
 
     @Override
-    public void changed(final Budget budget) {
+    public void changed(final KeySpendingLimit budget) {
         changed.wrapAndApplyHeader(framer.buffer(), next(SpendingChangedEncoder.BLOCK_LENGTH), header)
                 .apiKeyId(budget.apiKeyId)
                 .amount(budget.amount)

@@ -26,7 +26,7 @@ final class SpendingSnapshot {
                 .forEach(account -> writeOrders(output, account));
     }
 
-    void writeLimit(final SnapshotOutput output, final Budget budget) {
+    void writeLimit(final SnapshotOutput output, final KeySpendingLimit budget) {
         limits.wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .apiKeyId(budget.apiKeyId)
                 .amount(budget.amount)
@@ -60,7 +60,7 @@ final class SpendingSnapshot {
         final ApiKeys.ApiKey key = state.apiKeys.get(limit.apiKeyId());
         final Asset asset = state.assets.get(limit.assetId());
         SnapshotReader.check(key != null && asset != null, "a spending limit refers to an unknown key or asset");
-        final Budget budget = state.budgets.create(state.accounts.get(key.account()), key.id(), asset);
+        final KeySpendingLimit budget = state.budgets.create(state.accounts.get(key.account()), key.id(), asset);
         budget.amount = limit.amount();
         budget.period = limit.period();
         budget.spent = limit.spent();

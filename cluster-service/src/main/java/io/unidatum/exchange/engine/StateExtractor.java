@@ -59,7 +59,7 @@ public final class StateExtractor {
     /** Returns the start of the next page, or null if the scope is exhausted. */
     private Cursor writeAccounts() {
         final long maxCount = output.count() + StateQuery.MAX_LIMIT;
-        final Iterator<Account> selection = new AccountSelection(state, query).iterator();
+        final Iterator<Account> selection = new QueriedAccounts(state, query).iterator();
         while (selection.hasNext()) {
             final Account account = selection.next();
             if (query.scope().isPaged() && (selected.size() == query.limit() || output.count() >= maxCount)) {
@@ -127,7 +127,7 @@ public final class StateExtractor {
         for (int i = 0; i < account.apiKeyCount; i++) {
             final long id = account.apiKeyIds[i];
             registries.apiKey(state.apiKeys.get(id));
-            for (final Budget budget : state.budgets.ofKey(id)) {
+            for (final KeySpendingLimit budget : state.budgets.ofKey(id)) {
                 new SpendingSnapshot(state).writeLimit(output, budget);
             }
         }

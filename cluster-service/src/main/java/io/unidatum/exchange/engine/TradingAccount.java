@@ -29,16 +29,16 @@ public abstract class TradingAccount extends Balances {
     int firmOrders;
     /** The number of spending limits of all of this account's API keys. */
     public int spendingLimitCount;
-    /** The numbers of its first and last open order; see {@link AccountOrders}. */
-    int firstOrder = AccountOrders.END;
+    /** The numbers of its first and last open order; see {@link AccountOrderLists}. */
+    int firstOrder = AccountOrderLists.END;
 
-    public int lastOrder = AccountOrders.END;
+    public int lastOrder = AccountOrderLists.END;
     /** The most recently used position, or null. Cached because most accounts trade few instruments. */
     AccountPosition recentPosition;
     /** Whether this account or its master has any risk limits, so that open quantities must be tracked. */
     public boolean limited;
     /** The head of the list of logical connections; see {@link Connections}. */
-    public Connection firstConnection;
+    public WatchedConnection firstConnection;
 
     TradingAccount(final long id, final MutableLong exchangeBalanceCount) {
         super(exchangeBalanceCount);

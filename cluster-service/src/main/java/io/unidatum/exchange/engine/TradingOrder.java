@@ -34,7 +34,7 @@ public abstract class TradingOrder extends BookOrder {
     /** This order's share of the account's held balance. After acceptance, change it only via {@link #hold(long)}. */
     public long hold;
     /** The spending limit that this order is charged to, or null. */
-    public Budget budget;
+    public KeySpendingLimit budget;
     /** Bits of {@link OrderFlag}. */
     public int flags;
     /** Whether the order is in {@link OpenOrders}. */
@@ -82,7 +82,7 @@ public abstract class TradingOrder extends BookOrder {
     }
 
     /** Charges the hold and future fills to another spending limit, or to none if it is null. */
-    public final void chargeTo(final Budget other) {
+    public final void chargeTo(final KeySpendingLimit other) {
         if (budget != null) {
             budget.reserve(-hold);
         }

@@ -158,7 +158,7 @@ public final class TriggerCascade {
 
     /** Returns the protection price for a reference price. A buy is capped at the price that its hold covers. */
     private static long protectionFrom(final EngineOrder order, final long referenceTicks) {
-        final long ticks = Protection.ticks(order.instrument, order.side(), referenceTicks);
+        final long ticks = ProtectionPrice.ticks(order.instrument, order.side(), referenceTicks);
         if (!order.isBuy()) {
             return ticks;
         }

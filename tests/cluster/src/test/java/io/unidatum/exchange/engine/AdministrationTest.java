@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the events and rejects of administrative commands. */
 class AdministrationTest {
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldBeginWithAnOperatorATierAndTheReservedAccounts() {
-        final Exchange fresh = new Exchange();
+        final EngineFixture fresh = new EngineFixture();
         accept(fresh.operate(c -> c.genesis(OPERATOR, "main", 10, 20)));
         final List<Event> events = fresh.journal.take();
         assertThat(events.get(0)).isInstanceOf(Event.Other.class);
@@ -39,7 +39,7 @@ class AdministrationTest {
 
     @Test
     void shouldRefuseABadGenesis() {
-        final Exchange fresh = new Exchange();
+        final EngineFixture fresh = new EngineFixture();
         assertThat(fresh.operate(c -> c.genesis(OPERATOR, "x", -1, 0)).reason()).isEqualTo(RejectReason.INVALID_RATE);
         assertThat(fresh.operate(c -> c.genesis(OPERATOR, "x", 0, 100_001)).reason())
                 .isEqualTo(RejectReason.INVALID_RATE);
@@ -144,7 +144,7 @@ class AdministrationTest {
     void shouldCreditADepositOnceForEver() {
         accept(exchange.operate(1001, c -> c.createAccount(0)));
         accept(exchange.adapt(1001, c -> c.deposit(DEC, d("5"), 1)));
-        exchange.now += 3600 * Exchange.SECOND;
+        exchange.now += 3600 * EngineFixture.SECOND;
         assertThat(exchange.adapt(1001, c -> c.deposit(DEC, d("5"), 1)).reason())
                 .isEqualTo(RejectReason.DUPLICATE_DEPOSIT);
         for (long id = 2; id < 3000; id++) {
@@ -175,7 +175,7 @@ class AdministrationTest {
     void shouldRecordTheHashOfTheStateBeforeTheEvent() {
         exchange.commands.requestId = 5000;
         exchange.commands.account = 0;
-        exchange.commands.validUntil = exchange.now + Exchange.SECOND;
+        exchange.commands.validUntil = exchange.now + EngineFixture.SECOND;
         final byte[] message = exchange.commands.recordStateHash();
         // The time is part of the state, so advance the twin to the command's timestamp.
         final RecordedJournal journal = new RecordedJournal();

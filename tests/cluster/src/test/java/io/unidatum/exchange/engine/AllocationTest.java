@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -24,7 +24,7 @@ class AllocationTest {
     private static final long STEP_NS = 1_000_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldTradeWithoutAllocating() {
@@ -49,7 +49,7 @@ class AllocationTest {
 
     @Test
     void shouldAnswerForBalancesWithoutAllocating() {
-        final Exchange rich = Exchange.openedWithEverything();
+        final EngineFixture rich = EngineFixture.openedWithEverything();
         for (int i = 0; i < ACCOUNTS; i++) {
             rich.fund(1000 + i, "1", "1");
         }
@@ -60,7 +60,7 @@ class AllocationTest {
         for (int round = 0; round < 6 && allocated != 0; round++) {
             final long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < COMMANDS; i++) {
-                rich.machine.onCommand(rich.now, Exchange.GATEWAY, buffer, 0, query.length);
+                rich.machine.onCommand(rich.now, EngineFixture.GATEWAY, buffer, 0, query.length);
             }
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
@@ -74,7 +74,7 @@ class AllocationTest {
         for (int i = 0; i < COMMANDS; i++) {
             history.step();
         }
-        final List<Exchange.Logged> log = history.exchange.log;
+        final List<EngineFixture.Logged> log = history.exchange.log;
         final List<DirectBuffer> commands = new ArrayList<>();
         log.forEach(entry -> commands.add(new UnsafeBuffer(entry.message())));
         final ExchangeStateMachine machine = new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});
@@ -85,7 +85,7 @@ class AllocationTest {
         for (int from = 0; from + window <= log.size() && allocated != 0; from += window) {
             final long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = from; i < from + window; i++) {
-                final Exchange.Logged entry = log.get(i);
+                final EngineFixture.Logged entry = log.get(i);
                 machine.onCommand(
                         entry.time(),
                         entry.key(),
@@ -138,7 +138,7 @@ class AllocationTest {
             }
             exchange.now += STEP_NS;
             final DirectBuffer command = commands.get(i);
-            machine.onCommand(exchange.now, Exchange.GATEWAY, command, 0, command.capacity());
+            machine.onCommand(exchange.now, EngineFixture.GATEWAY, command, 0, command.capacity());
         }
     }
 
@@ -150,7 +150,7 @@ class AllocationTest {
             c.requestIdHigh = round + 100;
             c.requestId = i;
             c.account = 1000 + random.nextInt(ACCOUNTS);
-            c.validUntil = exchange.now + (i + 1) * STEP_NS + Exchange.SECOND;
+            c.validUntil = exchange.now + (i + 1) * STEP_NS + EngineFixture.SECOND;
             final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
             final long price = 10_000_000_000L + 1_000_000L * (random.nextInt(41) - 20);
             final long quantity = 1_000_000L * (1 + random.nextInt(100));

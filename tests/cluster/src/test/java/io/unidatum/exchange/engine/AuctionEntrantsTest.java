@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.engine.OrderMessage.stopLimit;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that an auction's book shows triggered orders. Order 3, a stop-loss for 5 at 95, waits for liquidity. */
 class AuctionEntrantsTest {
-    private final Market market = new Market();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = new MarketFixture();
+    private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void triggerStopLoss() {
@@ -52,7 +52,7 @@ class AuctionEntrantsTest {
         assertThat(market.take())
                 .startsWith("uncrossed 1: 3 @ 95 surplus -2")
                 .endsWith("amended 3 2 @ 85.5", "status 1 OPEN (operator)");
-        final Exchange.Logged opening = exchange.log.get(exchange.log.size() - 1);
+        final EngineFixture.Logged opening = exchange.log.get(exchange.log.size() - 1);
         restarted.apply(new StepWriter.Input(opening.time(), opening.key(), 0, opening.message(), false));
         assertThat(restarted.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
     }

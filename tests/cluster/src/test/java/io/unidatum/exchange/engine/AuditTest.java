@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.Capacity;
@@ -53,7 +53,7 @@ class AuditTest {
         add(0, c -> c.setWithdrawalRules(1, 1, 2, 3, true, "why"));
         add(1001, c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "why"));
         add(0, c -> c.setConsumer("other", true, "why"));
-        add(0, c -> c.setRetention(Exchange.SECOND, 1));
+        add(0, c -> c.setRetention(EngineFixture.SECOND, 1));
         add(0, c -> c.setCapacity(Capacity.MAXIMUM));
         add(1001, c -> c.setAccountLimits(0, 1, 2, 3));
         add(1001, c -> c.setSubAccount(0, "desk"));
@@ -81,7 +81,7 @@ class AuditTest {
     @Test
     void shouldLeaveAnEventThatNamesTheCommand() {
         samples.forEach((templateId, sample) -> {
-            final Exchange exchange = exchange();
+            final EngineFixture exchange = exchange();
             final int frames = exchange.journal.frames.size();
             final Response response = exchange.operate(0, sample);
             assertThat(response.isAccepted()).as("%d: %s", templateId, response).isTrue();
@@ -96,8 +96,8 @@ class AuditTest {
         });
     }
 
-    private static Exchange exchange() {
-        final Exchange exchange = SampleCommands.exchange();
+    private static EngineFixture exchange() {
+        final EngineFixture exchange = SampleCommands.exchange();
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         accept(exchange.operate(1001, c -> c.setApiKey(5, 1, true)));
         return exchange;

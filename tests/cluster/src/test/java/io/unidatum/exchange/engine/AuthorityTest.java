@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.ADAPTER;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.NODE;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.ADAPTER;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.NODE;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -23,7 +23,7 @@ class AuthorityTest {
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
     void shouldRefuseACommandFromAllOtherRoles(final SampleCommands sample) {
-        final Exchange exchange = SampleCommands.exchange();
+        final EngineFixture exchange = SampleCommands.exchange();
         final Business before = Business.of(exchange.machine);
         for (final PrincipalKey key : SampleCommands.keys()) {
             if (!mayBeSentBy(sample, key)) {
@@ -57,7 +57,7 @@ class AuthorityTest {
     @ParameterizedTest
     @EnumSource(value = SampleCommands.class, mode = EnumSource.Mode.EXCLUDE, names = "GENESIS")
     void shouldTakeNothingBeforeTheGenesis(final SampleCommands sample) {
-        final Exchange exchange = new Exchange();
+        final EngineFixture exchange = new EngineFixture();
         for (final PrincipalKey key : SampleCommands.keys()) {
             assertThat(exchange.send(key, sample.account, sample.command).reason())
                     .isEqualTo(RejectReason.NOT_INITIALISED);
@@ -67,7 +67,7 @@ class AuthorityTest {
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
     void shouldNotLetAGatewayTouchTheExchangesOwnAccounts(final SampleCommands sample) {
-        final Exchange exchange = SampleCommands.exchange();
+        final EngineFixture exchange = SampleCommands.exchange();
         final Business before = Business.of(exchange.machine);
         for (final long account : new long[] {0, 1, 2, 3, 999}) {
             exchange.send(GATEWAY, account, sample.command);
@@ -77,7 +77,7 @@ class AuthorityTest {
 
     @Test
     void shouldTakeTheGenesisOnlyFromTheKeyItNames() {
-        final Exchange exchange = new Exchange();
+        final EngineFixture exchange = new EngineFixture();
         assertThat(exchange.send(GATEWAY, 0, c -> c.genesis(OPERATOR, "x", 1, 1))
                         .reason())
                 .isEqualTo(RejectReason.NOT_AUTHORISED);
@@ -96,7 +96,7 @@ class AuthorityTest {
 
     @Test
     void shouldLetWhoServesPeopleTouchTheirAccountsAlone() {
-        final Exchange exchange = SampleCommands.exchange();
+        final EngineFixture exchange = SampleCommands.exchange();
         final PrincipalKey people = new PrincipalKey(5, 5, 5, 5);
         final long person = ReservedAccounts.FIRST_PERSON;
         assertThat(exchange.operate(c -> c.setPrincipal(people, Role.ACCOUNTS, true))
@@ -122,7 +122,7 @@ class AuthorityTest {
 
     @Test
     void shouldTakeARoleAway() {
-        final Exchange exchange = Exchange.opened();
+        final EngineFixture exchange = EngineFixture.opened();
         assertThat(roleOf(exchange, GATEWAY)).isNotNull();
         accept(exchange.operate(c -> c.setPrincipal(GATEWAY, Role.GATEWAY, false)));
         assertThat(roleOf(exchange, GATEWAY)).isNull();
@@ -131,7 +131,7 @@ class AuthorityTest {
 
     @Test
     void shouldNotTakeAwayTheLastOperator() {
-        final Exchange exchange = Exchange.opened();
+        final EngineFixture exchange = EngineFixture.opened();
         assertThat(exchange.operate(c -> c.setPrincipal(OPERATOR, Role.OPERATOR, false))
                         .reason())
                 .isEqualTo(RejectReason.LAST_OPERATOR);
@@ -180,7 +180,7 @@ class AuthorityTest {
         return key == OPERATOR || key == ADAPTER && chain.contains(sample);
     }
 
-    private static Role roleOf(final Exchange exchange, final PrincipalKey key) {
+    private static Role roleOf(final EngineFixture exchange, final PrincipalKey key) {
         return exchange.machine.state().principals.roleOf(key);
     }
 }

@@ -19,18 +19,18 @@ class BalancesQueryTest {
 
     private record Page(List<Entry> entries, long next, long lastSequence) {}
 
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @Test
     void shouldGiveAllBalancesOfAnAccountThatHoldsEveryAsset() {
         exchange.fund(1001, "1", "1");
-        exchange.deposit(1001, Exchange.BTC, "1");
-        for (int id = Exchange.BTC + 1; id <= EngineLimits.MAX_ASSETS; id++) {
+        exchange.deposit(1001, EngineFixture.BTC, "1");
+        for (int id = EngineFixture.BTC + 1; id <= EngineLimits.MAX_ASSETS; id++) {
             final int asset = id;
-            Exchange.accept(exchange.operate(c -> c.createAsset(asset, "A" + asset)));
+            EngineFixture.accept(exchange.operate(c -> c.createAsset(asset, "A" + asset)));
             exchange.deposit(1001, asset, "1");
         }
-        assertThat(ask(Exchange.ADAPTER, 0).entries()).hasSize(EngineLimits.MAX_ASSETS);
+        assertThat(ask(EngineFixture.ADAPTER, 0).entries()).hasSize(EngineLimits.MAX_ASSETS);
     }
 
     @Test
@@ -39,15 +39,15 @@ class BalancesQueryTest {
         for (long account = 1100; account > 1000; account--) {
             exchange.fund(account, "3", "0");
             if (account % 3 == 0) {
-                exchange.deposit(account, Exchange.BTC, "2");
+                exchange.deposit(account, EngineFixture.BTC, "2");
             }
         }
         exchange.limit(1050, Side.SELL, "1", "100");
         for (long account = 1001; account <= 1100; account++) {
-            final long held = account == 1050 ? Exchange.d("1") : 0;
-            expected.add(new Entry(account, Exchange.DEC, Exchange.d("3") - held, held));
+            final long held = account == 1050 ? EngineFixture.d("1") : 0;
+            expected.add(new Entry(account, EngineFixture.DEC, EngineFixture.d("3") - held, held));
             if (account % 3 == 0) {
-                expected.add(new Entry(account, Exchange.BTC, Exchange.d("2"), 0));
+                expected.add(new Entry(account, EngineFixture.BTC, EngineFixture.d("2"), 0));
             }
         }
         final List<Entry> all = new ArrayList<>();
@@ -55,7 +55,7 @@ class BalancesQueryTest {
         final int remembered = exchange.machine.rememberedRequestCount();
         long cursor = 0;
         do {
-            final Page page = ask(Exchange.GATEWAY, cursor);
+            final Page page = ask(EngineFixture.GATEWAY, cursor);
             assertThat(page.entries.size()).isLessThanOrEqualTo(40);
             assertThat(page.lastSequence).isEqualTo(exchange.machine.lastSequence());
             all.addAll(page.entries);
@@ -71,25 +71,25 @@ class BalancesQueryTest {
     void shouldLookAtSoManyAccountsOnly() {
         for (long account = 1001; account < 1001 + 5000; account++) {
             final long id = account;
-            Exchange.accept(exchange.operate(id, c -> c.createAccount(0)));
+            EngineFixture.accept(exchange.operate(id, c -> c.createAccount(0)));
         }
-        exchange.deposit(6000, Exchange.DEC, "1");
-        final Page first = ask(Exchange.OPERATOR, 0);
+        exchange.deposit(6000, EngineFixture.DEC, "1");
+        final Page first = ask(EngineFixture.OPERATOR, 0);
         assertThat(first.entries).isEmpty();
         assertThat(first.next).isNotZero();
-        final Page second = ask(Exchange.OPERATOR, first.next);
-        assertThat(second.entries).containsExactly(new Entry(6000, Exchange.DEC, Exchange.d("1"), 0));
+        final Page second = ask(EngineFixture.OPERATOR, first.next);
+        assertThat(second.entries).containsExactly(new Entry(6000, EngineFixture.DEC, EngineFixture.d("1"), 0));
         assertThat(second.next).isZero();
     }
 
     @Test
     void shouldAnswerAnyRoleAndNobodyElse() {
-        assertThat(ask(Exchange.ADAPTER, 0).next).isZero();
+        assertThat(ask(EngineFixture.ADAPTER, 0).next).isZero();
         assertThat(exchange.send(new PrincipalKey(0, 0, 0, 1), 0, c -> c.balancesQuery(0))
                         .reason())
                 .isEqualTo(RejectReason.NOT_AUTHORISED);
-        assertThat(ask(Exchange.ADAPTER, -1).entries).isEmpty();
-        assertThat(ask(Exchange.ADAPTER, Long.MAX_VALUE).next).isZero();
+        assertThat(ask(EngineFixture.ADAPTER, -1).entries).isEmpty();
+        assertThat(ask(EngineFixture.ADAPTER, Long.MAX_VALUE).next).isZero();
     }
 
     @Test
@@ -98,7 +98,7 @@ class BalancesQueryTest {
         exchange.commands.validUntil = 0;
         final byte[] message = exchange.commands.balancesQuery(0);
         final int length = exchange.machine.onCommand(
-                exchange.now, Exchange.GATEWAY, new UnsafeBuffer(message), 0, message.length);
+                exchange.now, EngineFixture.GATEWAY, new UnsafeBuffer(message), 0, message.length);
         assertThat(length).isPositive();
         assertThat(new MessageHeaderDecoder()
                         .wrap(exchange.machine.response(), 0)
@@ -110,7 +110,7 @@ class BalancesQueryTest {
         exchange.commands.requestId++;
         final byte[] message = exchange.commands.balancesQuery(cursor);
         final int length = exchange.machine.onCommand(exchange.now, key, new UnsafeBuffer(message), 0, message.length);
-        final UnsafeBuffer response = new UnsafeBuffer(Exchange.response(exchange.machine, length));
+        final UnsafeBuffer response = new UnsafeBuffer(EngineFixture.response(exchange.machine, length));
         final BalancesDecoder d = new BalancesDecoder().wrapAndApplyHeader(response, 0, new MessageHeaderDecoder());
         assertThat(d.requestIdLow()).isEqualTo(exchange.commands.requestId);
         final long next = d.nextCursor();

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the price, matching and fees of call auctions. */
 class CallAuctionTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldTradeTheMostAtOnePriceAndBothPayTheirMakerRate() {
@@ -116,7 +116,7 @@ class CallAuctionTest {
                     inputs.draw("quantities", integers(1, 9).list(20, 20));
             final int lastPrice = inputs.draw("lastPrice", integers(0, 60));
 
-            final Market each = new Market();
+            final MarketFixture each = new MarketFixture();
             if (lastPrice > 0) {
                 each.lastPrice(Integer.toString(lastPrice));
             }

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
  * work.
  */
 class CapacityTest {
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     @Test
     void shouldBeSetByOperatorsOnlyAndWithinRange() {
@@ -50,7 +50,7 @@ class CapacityTest {
 
     @Test
     void shouldKeepAllThatAnUpgradedExchangeHolds() {
-        final Market old = new Market();
+        final MarketFixture old = new MarketFixture();
         accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS)));
         accept(old.sell("1", "100"));
         accept(old.sell("1", "101"));
@@ -59,8 +59,8 @@ class CapacityTest {
         accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         accept(old.exchange.operate(c -> c.setCapacity(tiny)));
 
-        final Exchange restored = new Exchange();
-        Exchange.restore(restored.machine, old.exchange.snapshot());
+        final EngineFixture restored = new EngineFixture();
+        EngineFixture.restore(restored.machine, old.exchange.snapshot());
         assertThat(restored.machine.capacity()).isEqualTo(tiny);
         assertThat(restored.machine.usage()).isEqualTo(old.exchange.machine.usage());
         assertThat(restored.machine.openOrderCount()).isEqualTo(2);
@@ -107,7 +107,7 @@ class CapacityTest {
         refused(RejectReason.ORDER_CAPACITY, market.sell("1", "100"));
         final byte[] request = lastRequest();
         accept(exchange.cancel(MAKER, resting));
-        accept(exchange.send(Exchange.GATEWAY, request));
+        accept(exchange.send(EngineFixture.GATEWAY, request));
     }
 
     @Test
@@ -189,7 +189,7 @@ class CapacityTest {
         }
         refused(RejectReason.OVERLOADED, market.sell("1", "100"));
         accept(exchange.cancel(MAKER, 1));
-        assertThat(exchange.send(Exchange.GATEWAY, lastRequest()).replayed()).isTrue();
+        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed()).isTrue();
         for (long order = 2; order <= 57; order++) {
             accept(exchange.cancel(MAKER, order));
         }
@@ -197,7 +197,7 @@ class CapacityTest {
 
         accept(market.buy("1", "90"));
         accept(withdraw());
-        assertThat(exchange.send(Exchange.GATEWAY, lastRequest()).replayed()).isTrue();
+        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed()).isTrue();
         exchange.deposit(MAKER, BTC, "1");
         market.set(InstrumentStatus.POST_ONLY);
         exchange.pass(10 * SECOND);

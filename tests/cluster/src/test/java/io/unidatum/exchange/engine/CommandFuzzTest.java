@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ class CommandFuzzTest {
     private static final int[] LENGTHS = {0, 1, 7, 8, 17, 47, 48, 49, 64, 65, 255, 0x7fff, 0x8000, 0xffff};
 
     private Random random;
-    private Exchange exchange;
+    private EngineFixture exchange;
 
     @Test
     void shouldAnswerEveryDamagedCommandAndChangeNothingIfItIsMalformed() {
@@ -38,8 +38,8 @@ class CommandFuzzTest {
             exchange = SampleCommands.exchange();
             for (int i = 0; i < 250; i++) {
                 final SampleCommands sample = SampleCommands.values()[random.nextInt(SampleCommands.values().length)];
-                final PrincipalKey key = random.nextInt(10) == 0 ? Exchange.OPERATOR : sample.key;
-                exchange.now += Exchange.SECOND / 20;
+                final PrincipalKey key = random.nextInt(10) == 0 ? EngineFixture.OPERATOR : sample.key;
+                exchange.now += EngineFixture.SECOND / 20;
                 send(key, damage(encode(sample)), "seed " + seed + " message " + i);
             }
             Invariants.check(exchange.machine.state(), "seed " + seed);
@@ -78,7 +78,7 @@ class CommandFuzzTest {
         exchange.commands.requestId++;
         exchange.commands.account = account;
         exchange.commands.connectionId = 0;
-        exchange.commands.validUntil = exchange.now + 2 * Exchange.SECOND;
+        exchange.commands.validUntil = exchange.now + 2 * EngineFixture.SECOND;
     }
 
     private byte[] damage(final byte[] message) {

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.ADAPTER;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.ADAPTER;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ChainHash;
@@ -45,7 +45,7 @@ class CommandProofTest {
             SampleCommands.SET_CONNECTION,
             SampleCommands.SET_DEAD_MAN_TIMER);
 
-    private final Exchange exchange = exchange();
+    private final EngineFixture exchange = exchange();
 
     /** Replaces signature verification: in this test, a proof is a hash of the message and the sender's key. */
     private static boolean isGenuine(
@@ -57,8 +57,8 @@ class CommandProofTest {
         return Arrays.equals(proof, proof(sender, message));
     }
 
-    private static Exchange exchange() {
-        final Exchange exchange = new Exchange(CommandProofTest::isGenuine);
+    private static EngineFixture exchange() {
+        final EngineFixture exchange = new EngineFixture(CommandProofTest::isGenuine);
         exchange.open();
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         SampleCommands.prepare(exchange);
@@ -106,7 +106,7 @@ class CommandProofTest {
     @Test
     void shouldRefuseAProvenCommandThatWasChanged() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
-        final Function<Commands, byte[]> deposit = proven(ADAPTER, c -> c.deposit(Exchange.DEC, d("5"), 99));
+        final Function<Commands, byte[]> deposit = proven(ADAPTER, c -> c.deposit(EngineFixture.DEC, d("5"), 99));
         final int length = deposit.apply(new Commands()).length;
         for (int i = 0; i < length; i++) {
             final int at = i;
@@ -123,7 +123,7 @@ class CommandProofTest {
     @Test
     void shouldGiveACopyNoSecondEffect() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
-        final Function<Commands, byte[]> adjustment = proven(OPERATOR, c -> c.adjust(Exchange.DEC, d("5"), "why"));
+        final Function<Commands, byte[]> adjustment = proven(OPERATOR, c -> c.adjust(EngineFixture.DEC, d("5"), "why"));
         accept(exchange.operate(1001, adjustment));
         final byte[] copy = exchange.log.get(exchange.log.size() - 1).message();
         final Business after = Business.of(exchange.machine);
@@ -141,7 +141,7 @@ class CommandProofTest {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         final Response response = exchange.operate(1001, proven(OPERATOR, c -> {
             c.validUntil = exchange.now + 31 * SECOND;
-            return c.adjust(Exchange.DEC, d("5"), "why");
+            return c.adjust(EngineFixture.DEC, d("5"), "why");
         }));
         assertThat(response.reason()).isEqualTo(RejectReason.VALID_UNTIL_TOO_FAR);
     }

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.ConnectionState.CLOSED;
 import static io.unidatum.exchange.sbe.common.ConnectionState.LOST;
 import static io.unidatum.exchange.sbe.common.ConnectionState.OPEN;
@@ -22,7 +22,7 @@ class ConnectionTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final long GATEWAY_SESSION = 50;
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @BeforeEach
     void fund() {
@@ -31,7 +31,7 @@ class ConnectionTest {
         exchange.journal.take();
         exchange.clusterSessionId = GATEWAY_SESSION;
         // Start in the middle of a second, so that rounding does not affect the expected times.
-        exchange.now = Exchange.START + SECOND / 2;
+        exchange.now = EngineFixture.START + SECOND / 2;
     }
 
     @Test
@@ -138,7 +138,7 @@ class ConnectionTest {
     @Test
     void shouldGiveAGatewayWhoseSessionEndsTimeToSayWhichConnectionsLive() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
-        exchange.now = Exchange.START + SECOND / 2;
+        exchange.now = EngineFixture.START + SECOND / 2;
         connect(ALICE, 7, 1, 0);
         connect(ALICE, 8, 1, 5);
         connect(ALICE, 9, 1, 20);

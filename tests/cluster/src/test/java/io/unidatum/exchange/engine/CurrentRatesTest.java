@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which fee rates apply to orders that are placed during a zero-fee promotion and changed after it ends. */
 class CurrentRatesTest {
-    private final Market market = new Market();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = new MarketFixture();
+    private final EngineFixture exchange = market.exchange;
 
     @ParameterizedTest
     @CsvSource({"8, 0", "9, 200"})
@@ -57,12 +57,12 @@ class CurrentRatesTest {
         rates(after, 3_000);
         quote("6");
         final ExchangeStateMachine restored = new ExchangeStateMachine((b, o, l, sequence, count, hash, end) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
 
         market.buy("5", "100");
 
         assertThat(market.available(MAKER, USD)).isEqualTo(funds + d("600") - d(fee));
-        final Exchange.Logged buy = exchange.log.get(exchange.log.size() - 1);
+        final EngineFixture.Logged buy = exchange.log.get(exchange.log.size() - 1);
         restored.onCommand(buy.time(), buy.key(), new UnsafeBuffer(buy.message()), 0, buy.message().length);
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
     }

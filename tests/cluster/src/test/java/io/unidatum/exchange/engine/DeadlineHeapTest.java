@@ -95,7 +95,7 @@ class DeadlineHeapTest {
         final Expiries second = expiriesOf(2);
         final Expiries late = expiriesOf(3);
         final Account account = new Account(7, 0, new MutableLong());
-        final Connection connection = new Connection(new Account(8, 1, new MutableLong()), 1);
+        final WatchedConnection connection = new WatchedConnection(new Account(8, 1, new MutableLong()), 1);
         deadlines.connections.set(connection, 5);
         deadlines.deadManTimers.set(account, 1);
         deadlines.expiries.set(second, 9);

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.Capacity;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class DepositWindowTest {
     private static final int WINDOW = 10;
 
-    private final Exchange exchange = new Market().exchange;
+    private final EngineFixture exchange = new MarketFixture().exchange;
 
     @Test
     void shouldCreditEachOfManyDepositsOnceWithinASmallWindow() {
@@ -31,7 +31,7 @@ class DepositWindowTest {
         assertThat(exchange.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
 
         // Resend each deposit, simulating an adapter whose database was restored to the point just before that deposit.
-        final Exchange restarted = restart();
+        final EngineFixture restarted = restart();
         checkedById.forEach((id, checked) -> {
             final RejectReason expected =
                     id < 2_300 - WINDOW ? RejectReason.DEPOSIT_NOT_CHECKED : RejectReason.DUPLICATE_DEPOSIT;
@@ -60,8 +60,8 @@ class DepositWindowTest {
         for (long id = 130; id > 100; id--) {
             accept(deposit(exchange, id, 0));
         }
-        final Exchange restarted = restart();
-        for (final Exchange node : List.of(exchange, restarted)) {
+        final EngineFixture restarted = restart();
+        for (final EngineFixture node : List.of(exchange, restarted)) {
             switchOn(node);
             accept(deposit(node, 200, node.machine.lastSequence()));
             assertThat(node.machine.usage(Resource.DEPOSIT_IDS)).isEqualTo(WINDOW);
@@ -69,21 +69,21 @@ class DepositWindowTest {
         assertThat(restarted.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
     }
 
-    private Exchange restart() {
-        final Exchange restarted = new Exchange();
-        Exchange.restore(restarted.machine, exchange.snapshot());
+    private EngineFixture restart() {
+        final EngineFixture restarted = new EngineFixture();
+        EngineFixture.restore(restarted.machine, exchange.snapshot());
         restarted.journal.startAt(restarted.machine);
         restarted.now = exchange.now;
         restarted.commands.requestId = exchange.commands.requestId;
         return restarted;
     }
 
-    private static void switchOn(final Exchange node) {
+    private static void switchOn(final EngineFixture node) {
         accept(node.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         accept(node.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.DEPOSIT_IDS, WINDOW))));
     }
 
-    private static Response deposit(final Exchange node, final long id, final long checkedSequence) {
+    private static Response deposit(final EngineFixture node, final long id, final long checkedSequence) {
         return node.adapt(MAKER, c -> c.deposit(BTC, 1, id, checkedSequence));
     }
 }

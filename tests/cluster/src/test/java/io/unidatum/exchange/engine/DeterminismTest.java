@@ -13,7 +13,7 @@ class DeterminismTest {
     @Test
     void shouldGoOnFromASnapshotAsIfItHadNeverStopped() {
         Property.tries(40).check(inputs -> {
-            final List<Step> history = inputs.draw("history", histories());
+            final List<RandomStep> history = inputs.draw("history", histories());
             final int cut = inputs.draw("cut", integers(0, 1000));
 
             final ModelledExchange original = new ModelledExchange();
@@ -25,9 +25,9 @@ class DeterminismTest {
     @Test
     void shouldGoOnFromAnOlderSnapshotAndSwitchNewerVersionsOnLater() {
         Property.tries(20).check(inputs -> {
-            final List<Step> before = inputs.draw("before", histories());
-            final List<Step> between = inputs.draw("between", histories());
-            final List<Step> after = inputs.draw("after", histories());
+            final List<RandomStep> before = inputs.draw("before", histories());
+            final List<RandomStep> between = inputs.draw("between", histories());
+            final List<RandomStep> after = inputs.draw("after", histories());
             final int cut = inputs.draw("cut", integers(0, 1000));
 
             final ModelledExchange original = new ModelledExchange(1);
@@ -83,7 +83,7 @@ class DeterminismTest {
         }
     }
 
-    private static Generator<List<Step>> histories() {
+    private static Generator<List<RandomStep>> histories() {
         return Histories.upTo(150);
     }
 }

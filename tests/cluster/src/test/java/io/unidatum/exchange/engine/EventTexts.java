@@ -8,7 +8,7 @@ public final class EventTexts {
     private EventTexts() {}
 
     /** The events since the last call. */
-    public static List<String> take(final Exchange exchange) {
+    public static List<String> take(final EngineFixture exchange) {
         return exchange.journal.take().stream().map(EventTexts::of).toList();
     }
 
@@ -37,7 +37,7 @@ public final class EventTexts {
             return by(e.byCommand()) + "connection " + e.connectionId() + " of " + e.account() + " " + e.state()
                     + ", session " + e.sessionId() + due(e.deadline());
         } else if (event instanceof Event.DeadManTimerSet e) {
-            return by(e.byCommand()) + "timer of " + e.account() + ": " + e.timeoutNs() / Exchange.SECOND + " s"
+            return by(e.byCommand()) + "timer of " + e.account() + ": " + e.timeoutNs() / EngineFixture.SECOND + " s"
                     + due(e.deadline());
         } else if (event instanceof Event.StatusChanged e) {
             return "instrument " + e.instrument() + " " + e.status();
@@ -50,7 +50,7 @@ public final class EventTexts {
     }
 
     private static String due(final long deadline) {
-        return deadline == 0 ? "" : ", due at " + (deadline - Exchange.START) / Exchange.SECOND + " s";
+        return deadline == 0 ? "" : ", due at " + (deadline - EngineFixture.START) / EngineFixture.SECOND + " s";
     }
 
     private static String at(final long quantity, final long price) {

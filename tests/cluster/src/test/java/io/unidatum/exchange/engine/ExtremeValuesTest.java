@@ -20,7 +20,7 @@ class ExtremeValuesTest {
     };
     private static final int HEADER = 8;
 
-    private final Exchange exchange = SampleCommands.exchange();
+    private final EngineFixture exchange = SampleCommands.exchange();
     private Business business = Business.of(exchange.machine);
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class ExtremeValuesTest {
     @Test
     void shouldRejectRandomBytes() {
         Property.tries(1000).check(byteArrays(0, 300), bytes -> {
-            final Response response = sendAndCheck(Exchange.OPERATOR, bytes, "random bytes");
+            final Response response = sendAndCheck(EngineFixture.OPERATOR, bytes, "random bytes");
             assertThat(response.reason()).isNotEqualTo(RejectReason.NONE);
         });
     }
@@ -76,8 +76,8 @@ class ExtremeValuesTest {
     private byte[] encode(final SampleCommands sample) {
         exchange.commands.requestId++;
         exchange.commands.account = sample.account;
-        exchange.commands.validUntil = exchange.now + Exchange.SECOND;
-        exchange.now += Exchange.SECOND / 10;
+        exchange.commands.validUntil = exchange.now + EngineFixture.SECOND;
+        exchange.now += EngineFixture.SECOND / 10;
         return sample.command.apply(exchange.commands);
     }
 

@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.DEC_BTC;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_BTC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 class FeeScheduleTest {
     private static final long DAY = 86_400 * SECOND;
 
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void addATier() {

@@ -46,7 +46,7 @@ class FieldExtremesTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Step.Kind.class,
+            value = RandomStep.Kind.class,
             names = {
                 "LIMIT",
                 "MARKET_QUOTE",
@@ -78,32 +78,32 @@ class FieldExtremesTest {
                 "FEES",
                 "PROTECTION"
             })
-    void shouldAnswerEveryExtremeOfEveryFieldAsTheModelDoes(final Step.Kind kind) {
+    void shouldAnswerEveryExtremeOfEveryFieldAsTheModelDoes(final RandomStep.Kind kind) {
         // The step's values produce a valid or nearly valid command. For ADMIN and RETENTION steps, the value a selects
         // one of eight variants.
-        final int kinds = kind == Step.Kind.ADMIN || kind == Step.Kind.RETENTION ? 8 : 1;
+        final int kinds = kind == RandomStep.Kind.ADMIN || kind == RandomStep.Kind.RETENTION ? 8 : 1;
         for (int a = 0; a < kinds; a++) {
             final ModelledExchange exchange = new ModelledExchange();
             rest(exchange);
-            walk(exchange, new Step(kind, 0, 1, true, a, 3, 1, 5));
+            walk(exchange, new RandomStep(kind, 0, 1, true, a, 3, 1, 5));
         }
     }
 
     /** Places orders on both sides and sets a last price. */
     private static void rest(final ModelledExchange exchange) {
-        exchange.step(new Step(Step.Kind.LIMIT, 1, 1, true, 8, 20, 0, 0));
-        exchange.step(new Step(Step.Kind.LIMIT, 2, 1, false, 8, 5, 0, 0));
-        exchange.step(new Step(Step.Kind.LIMIT, 2, 1, false, 14, 300, 0, 0));
-        exchange.step(new Step(Step.Kind.STOP, 1, 1, false, 0, 5, 0, 0));
-        exchange.step(new Step(Step.Kind.WITHDRAWAL_RULES, 0, 1, true, 0, 3, 1, 1));
+        exchange.step(new RandomStep(RandomStep.Kind.LIMIT, 1, 1, true, 8, 20, 0, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.LIMIT, 2, 1, false, 8, 5, 0, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.LIMIT, 2, 1, false, 14, 300, 0, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.STOP, 1, 1, false, 0, 5, 0, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.WITHDRAWAL_RULES, 0, 1, true, 0, 3, 1, 1));
         for (int account = 0; account < 5; account++) {
             for (int i = 0; i < 3; i++) {
-                exchange.step(new Step(Step.Kind.WITHDRAW, account, 1, true, 0, 3, 1, 1));
+                exchange.step(new RandomStep(RandomStep.Kind.WITHDRAW, account, 1, true, 0, 3, 1, 1));
             }
         }
     }
 
-    private static void walk(final ModelledExchange exchange, final Step step) {
+    private static void walk(final ModelledExchange exchange, final RandomStep step) {
         final byte[] sample = exchange.message(step);
         final List<Field> fields = fields(
                 new MessageHeaderDecoder().wrap(new UnsafeBuffer(sample), 0).templateId());
@@ -126,7 +126,7 @@ class FieldExtremesTest {
     }
 
     /** Checks that the engine and the model agree, and that a reject changes nothing. */
-    private static void check(final ModelledExchange exchange, final Step step, final byte[] message) {
+    private static void check(final ModelledExchange exchange, final RandomStep step, final byte[] message) {
         final long hash = exchange.engine.machine.chainHash();
         final long deadline = exchange.engine.machine.nextDeadline();
         final byte[] response = exchange.send(step, message);

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests firms and their sub-accounts. The maker's firm starts with one sub-account that holds 10 DEC and 1,000 USD. */
 class FirmTest {
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
     private final long desk = create(MAKER, "desk").orderId();
 
     @BeforeEach
@@ -126,7 +126,7 @@ class FirmTest {
     @ParameterizedTest
     @CsvSource({"9, 0", "10, 4"})
     void shouldFillAgainstAReduceOnlyOrderBehindAnotherAccountOfItsFirm(final int version, final String filled) {
-        final Exchange other = new Market().exchange;
+        final EngineFixture other = new MarketFixture().exchange;
         accept(other.operate(c -> c.setEncodingVersion(version)));
         final long sub = other.trade(MAKER, c -> c.setSubAccount(0, "desk")).orderId();
         accept(other.trade(MAKER, c -> c.transfer(MAKER, sub, DEC, d("2"))));
@@ -169,8 +169,8 @@ class FirmTest {
         market.sell("1", "100");
 
         accept(exchange.trade(desk, c -> c.firmMassCancel(0, SELL)));
-        accept(exchange.trade(desk, c -> c.setFirmDeadManTimer(Exchange.SECOND)));
-        exchange.pass(2 * Exchange.SECOND);
+        accept(exchange.trade(desk, c -> c.setFirmDeadManTimer(EngineFixture.SECOND)));
+        exchange.pass(2 * EngineFixture.SECOND);
 
         assertThat(exchange.machine.openOrderCount()).isOne();
     }
@@ -178,15 +178,15 @@ class FirmTest {
     @Test
     void shouldCoverSubAccountsOnlyByTheFirmsDeadManTimerAlsoAfterARestart() {
         exchange.limit(desk, SELL, "1", "100");
-        accept(exchange.trade(MAKER, c -> c.setDeadManTimer(Exchange.SECOND)));
-        exchange.pass(2 * Exchange.SECOND);
-        accept(exchange.trade(MAKER, c -> c.setFirmDeadManTimer(Exchange.SECOND)));
+        accept(exchange.trade(MAKER, c -> c.setDeadManTimer(EngineFixture.SECOND)));
+        exchange.pass(2 * EngineFixture.SECOND);
+        accept(exchange.trade(MAKER, c -> c.setFirmDeadManTimer(EngineFixture.SECOND)));
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
         assertThat(restored.openOrderCount()).isOne();
 
-        restored.onTimer(exchange.now + 2 * Exchange.SECOND);
+        restored.onTimer(exchange.now + 2 * EngineFixture.SECOND);
 
         assertThat(restored.openOrderCount()).isZero();
     }
@@ -249,7 +249,7 @@ class FirmTest {
         final long sub = create(master, "early").orderId();
         final ExchangeStateMachine restored = new ExchangeStateMachine(new RecordedJournal());
 
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
 
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
         assertThat(restored.state().accounts.get(sub).limited).isTrue();

@@ -47,13 +47,13 @@ class GroupModelTest {
     private static byte[] group(final ModelledExchange exchange, final Random random, final int count) {
         final Commands commands = new Commands();
         commands.requestId = random.nextLong();
-        commands.validUntil = exchange.engine.machine.time() + 5 * Exchange.SECOND;
+        commands.validUntil = exchange.engine.machine.time() + 5 * EngineFixture.SECOND;
         send(exchange, commands.openSender(count));
         final CommandGroupWriter group =
                 new CommandGroupWriter().begin(exchange.model.newestSender(0, 0).epoch(), 1, 1);
-        final List<Step> steps = Steps.random(random, count);
-        for (final Step step : steps) {
-            final byte[] order = exchange.message(step.with(Step.Kind.LIMIT, 0));
+        final List<RandomStep> steps = Steps.random(random, count);
+        for (final RandomStep step : steps) {
+            final byte[] order = exchange.message(step.with(RandomStep.Kind.LIMIT, 0));
             group.add(new UnsafeBuffer(order), 0, order.length, CommandIdentity.GATEWAY_NUMBER);
         }
         final byte[] bytes = new byte[group.length()];
@@ -62,6 +62,6 @@ class GroupModelTest {
     }
 
     private static void send(final ModelledExchange exchange, final byte[] message) {
-        exchange.apply(new StepWriter.Input(exchange.engine.machine.time() + 1, Exchange.GATEWAY, 1, message, false));
+        exchange.apply(new StepWriter.Input(exchange.engine.machine.time() + 1, EngineFixture.GATEWAY, 1, message, false));
     }
 }

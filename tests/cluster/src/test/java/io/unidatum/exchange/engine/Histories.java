@@ -11,8 +11,8 @@ import java.util.List;
 public final class Histories {
     private Histories() {}
 
-    public static Generator<List<Step>> upTo(final int length) {
-        final Generator<Step> steps = choices -> new Step(
+    public static Generator<List<RandomStep>> upTo(final int length) {
+        final Generator<RandomStep> steps = choices -> new RandomStep(
                 elementsOf(Steps.KINDS).next(choices),
                 elementsOf(Steps.ACCOUNTS).next(choices),
                 elementsOf(Steps.INSTRUMENTS).next(choices),

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * clients.
  */
 final class IcebergPartsTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldShowAnIcebergInAHundredPartsAtMost() {

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.ValidUntil;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that a repeated request id takes effect once and always gets the same response. */
 class IdempotencyTest {
     private static final long ALICE = 1001;
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
@@ -48,7 +48,7 @@ class IdempotencyTest {
     void shouldRememberARejectToo() {
         final byte[] message = buy(1, "1000", exchange.now + 5 * SECOND);
         assertThat(exchange.send(GATEWAY, message).reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
-        exchange.deposit(ALICE, Exchange.USD, "1000000");
+        exchange.deposit(ALICE, EngineFixture.USD, "1000000");
         final Response second = exchange.send(GATEWAY, message);
 
         assertThat(second.reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
@@ -173,7 +173,7 @@ class IdempotencyTest {
         exchange.machine.onNewTerm(exchange.now);
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
 
         for (int i = 0; i < 30_000; i++) {
             exchange.now += SECOND / 1000;
@@ -199,7 +199,7 @@ class IdempotencyTest {
 
     @Test
     void shouldRefuseWhenItCanRememberNoMore() {
-        final Exchange small = new Exchange(12);
+        final EngineFixture small = new EngineFixture(12);
         small.open();
         accept(small.operate(ALICE, c -> c.createAccount(0)));
         accept(small.operate(1002, c -> c.createAccount(0)));
@@ -215,7 +215,7 @@ class IdempotencyTest {
         final Response first = exchange.send(GATEWAY, message);
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
         restored.onCommand(exchange.now, GATEWAY, new UnsafeBuffer(message), 0, message.length);
 
         assertThat(Response.decode(restored.response()))

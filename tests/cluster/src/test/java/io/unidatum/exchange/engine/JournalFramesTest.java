@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.JournalLayout;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * hash.
  */
 class JournalFramesTest {
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldSpreadALongCommandOverFramesThatFit() {
@@ -74,7 +74,7 @@ class JournalFramesTest {
                 .collect(Collectors.toList());
         assertThat(trades).hasSize(20);
         final Account maker = exchange.machine.state().accounts.get(1001);
-        final Instrument instrument = exchange.machine.state().instruments.get(Exchange.DEC_USD);
+        final Instrument instrument = exchange.machine.state().instruments.get(EngineFixture.DEC_USD);
         // The account has its creation, 2 deposits, 20 orders and 20 trades. The instrument has 20 resting orders and
         // 20 trades.
         assertThat(maker.sequence).isEqualTo(1 + 2 + 20 + 20);

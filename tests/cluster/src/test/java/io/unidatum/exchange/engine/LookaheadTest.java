@@ -18,7 +18,7 @@ class LookaheadTest {
     @Test
     void shouldDoTheSameWithHintsThatComeTrue() {
         Property.tries(30).check(inputs -> {
-            final List<Step> history = inputs.draw("history", histories());
+            final List<RandomStep> history = inputs.draw("history", histories());
             final long seed = inputs.draw("seed", seeds());
 
             final ModelledExchange original = new ModelledExchange();
@@ -43,7 +43,7 @@ class LookaheadTest {
     @Test
     void shouldDoTheSameWithHintsThatDoNot() {
         Property.tries(30).check(inputs -> {
-            final List<Step> history = inputs.draw("history", histories());
+            final List<RandomStep> history = inputs.draw("history", histories());
             final long seed = inputs.draw("seed", seeds());
 
             final ModelledExchange original = new ModelledExchange();
@@ -122,7 +122,7 @@ class LookaheadTest {
         Invariants.check(engine.machine.state(), "with hints");
     }
 
-    private static Generator<List<Step>> histories() {
+    private static Generator<List<RandomStep>> histories() {
         return Histories.upTo(150);
     }
 }

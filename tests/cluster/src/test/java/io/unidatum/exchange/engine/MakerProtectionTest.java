@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
  * to 3). Protection triggers when a quantity of 3 is filled within one second.
  */
 class MakerProtectionTest {
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void quoteUnderProtection() {

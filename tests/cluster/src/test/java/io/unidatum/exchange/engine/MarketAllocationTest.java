@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -32,7 +32,7 @@ class MarketAllocationTest {
     private record Sent(PrincipalKey key, DirectBuffer message) {}
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
     private long now;
 
     @Test
@@ -83,7 +83,7 @@ class MarketAllocationTest {
                         new UnsafeBuffer(commands.setInstrumentStatus(DEC_USD, status, SECOND / 10, "test"))));
                 continue;
             }
-            commands.account = random.nextBoolean() ? Market.MAKER : Market.TAKER;
+            commands.account = random.nextBoolean() ? MarketFixture.MAKER : MarketFixture.TAKER;
             final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
             final long price = (90 + random.nextInt(21)) * ONE;
             final byte[] message = commands.newOrder(

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * Checks that an engine restored during a halt or an auction produces the same frames, for both timers and commands.
  */
 class MarketSnapshotTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldGoOnInTheMiddleOfATimedHalt() {
@@ -59,10 +59,10 @@ class MarketSnapshotTest {
         });
     }
 
-    private void assertSameFromHere(final Consumer<Market> rest) {
+    private void assertSameFromHere(final Consumer<MarketFixture> rest) {
         final RecordedJournal journal = new RecordedJournal(market.exchange.machine);
         final ExchangeStateMachine twin = new ExchangeStateMachine(journal);
-        Exchange.restore(twin, market.exchange.snapshot());
+        EngineFixture.restore(twin, market.exchange.snapshot());
         final Instrument before = market.instrument();
         final Instrument after = twin.state().instruments.get(before.id);
         assertThat(after.status).isEqualTo(before.status);
@@ -80,7 +80,7 @@ class MarketSnapshotTest {
             if (market.timers.containsKey(i)) {
                 twin.onTimer(market.timers.get(i));
             }
-            final Exchange.Logged entry = market.exchange.log.get(i);
+            final EngineFixture.Logged entry = market.exchange.log.get(i);
             twin.onCommand(entry.time(), entry.key(), new UnsafeBuffer(entry.message()), 0, entry.message().length);
         }
         final List<RecordedJournal.Frame> all = market.exchange.journal.frames;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MarketStatusTest {
     private static final long DAY = 86_400 * SECOND;
 
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldTakeNothingButCancelsWhileHalted() {
@@ -24,8 +24,8 @@ class MarketStatusTest {
         market.set(InstrumentStatus.HALTED);
         market.take();
         market.assertRejected(RejectReason.INSTRUMENT_HALTED, market.buy("1", "99"));
-        market.assertRejected(RejectReason.INSTRUMENT_HALTED, market.exchange.amend(Market.MAKER, 1, "0", "1"));
-        accept(market.exchange.cancel(Market.MAKER, 1));
+        market.assertRejected(RejectReason.INSTRUMENT_HALTED, market.exchange.amend(MarketFixture.MAKER, 1, "0", "1"));
+        accept(market.exchange.cancel(MarketFixture.MAKER, 1));
         market.assertEvents("cancelled 1 2 USER");
     }
 
@@ -55,7 +55,7 @@ class MarketStatusTest {
         market.buy("1", "98");
         market.set(InstrumentStatus.POST_ONLY);
         market.take();
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         market.assertRejected(RejectReason.INSTRUMENT_POST_ONLY, market.buy("1", "100"));
         market.assertRejected(RejectReason.INSTRUMENT_POST_ONLY, exchange.ioc(TAKER, Side.BUY, "1", "99"));
         market.assertRejected(RejectReason.INSTRUMENT_POST_ONLY, exchange.market(TAKER, Side.BUY, "1"));
@@ -79,14 +79,14 @@ class MarketStatusTest {
         market.sell("3", "100");
         market.set(InstrumentStatus.CANCEL_ONLY);
         market.take();
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, market.buy("1", "90"));
         market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.market(TAKER, Side.BUY, "1"));
-        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(Market.MAKER, 1, "101", "0"));
-        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(Market.MAKER, 1, "101", "2"));
-        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(Market.MAKER, 1, "0", "4"));
-        accept(exchange.amend(Market.MAKER, 1, "0", "2"));
-        accept(exchange.cancel(Market.MAKER, 1));
+        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(MarketFixture.MAKER, 1, "101", "0"));
+        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(MarketFixture.MAKER, 1, "101", "2"));
+        market.assertRejected(RejectReason.INSTRUMENT_CANCEL_ONLY, exchange.amend(MarketFixture.MAKER, 1, "0", "4"));
+        accept(exchange.amend(MarketFixture.MAKER, 1, "0", "2"));
+        accept(exchange.cancel(MarketFixture.MAKER, 1));
         market.assertEvents("amended 1 2 @ 100 in place", "cancelled 1 2 USER");
     }
 
@@ -95,7 +95,7 @@ class MarketStatusTest {
         market.sell("3", "100");
         market.set(InstrumentStatus.AUCTION);
         market.take();
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         market.assertRejected(RejectReason.INSTRUMENT_IN_AUCTION, exchange.market(TAKER, Side.BUY, "1"));
         market.assertRejected(RejectReason.INSTRUMENT_IN_AUCTION, exchange.ioc(TAKER, Side.BUY, "1", "100"));
         market.assertRejected(
@@ -168,7 +168,7 @@ class MarketStatusTest {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.take();
         market.waitUntil(1);
-        final Response response = market.exchange.cancel(Market.MAKER, 77);
+        final Response response = market.exchange.cancel(MarketFixture.MAKER, 77);
         assertThat(response.reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
         assertThat(response.firstSequence()).isZero();
         market.assertEvents("status 1 OPEN (halt is over) by itself");
@@ -237,17 +237,17 @@ class MarketStatusTest {
 
     @Test
     void shouldSayThatNoneCanBeOpened() {
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         for (long id = 1; id <= 3; id++) {
             final long instrument = id;
             accept(exchange.operate(c -> c.setInstrumentStatus(instrument, InstrumentStatus.AUCTION, "")));
         }
-        exchange.deposit(Market.MAKER, Exchange.BTC, "1000");
-        exchange.deposit(TAKER, Exchange.BTC, "1000");
+        exchange.deposit(MarketFixture.MAKER, EngineFixture.BTC, "1000");
+        exchange.deposit(TAKER, EngineFixture.BTC, "1000");
         for (long id = 1; id <= 3; id++) {
             final long instrument = id;
             accept(exchange.trade(TAKER, c -> order(c, instrument, Side.BUY)));
-            accept(exchange.trade(Market.MAKER, c -> order(c, instrument, Side.SELL)));
+            accept(exchange.trade(MarketFixture.MAKER, c -> order(c, instrument, Side.SELL)));
         }
         accept(all(InstrumentStatus.CANCEL_ONLY));
         market.take();
@@ -274,7 +274,7 @@ class MarketStatusTest {
 
     @Test
     void shouldKnowOnlyOpenAndHaltedBeforeVersion2() {
-        final Exchange old = Exchange.opened();
+        final EngineFixture old = EngineFixture.opened();
         for (final InstrumentStatus status : new InstrumentStatus[] {
             InstrumentStatus.POST_ONLY, InstrumentStatus.CANCEL_ONLY, InstrumentStatus.AUCTION
         }) {

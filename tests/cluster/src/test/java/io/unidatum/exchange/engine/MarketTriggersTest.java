@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the market status affects conditional orders and icebergs. */
 class MarketTriggersTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldElectWithAnAuctionsPriceAndFireOnceItIsOpen() {
@@ -172,6 +172,6 @@ class MarketTriggersTest {
                 TimeInForce.GTC,
                 quantity,
                 "0",
-                o -> o.stopPrice(Exchange.d(stopPrice))));
+                o -> o.stopPrice(EngineFixture.d(stopPrice))));
     }
 }

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.NULL_VAL;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
@@ -24,7 +24,7 @@ class MassCancelTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final long NOBODY = 1003;
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @BeforeEach
     void placeOrders() {
@@ -146,7 +146,7 @@ class MassCancelTest {
 
     @Test
     void shouldBeUnsupportedBeforeEncodingVersion2() {
-        final Exchange old = Exchange.opened();
+        final EngineFixture old = EngineFixture.opened();
         old.fund(ALICE, "1", "1");
         for (final SampleCommands sample : SampleCommands.ofVersion1()) {
             assertThat(old.send(sample.key, sample.account, sample.command).reason())

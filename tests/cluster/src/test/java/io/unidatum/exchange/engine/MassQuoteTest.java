@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +24,7 @@ class MassQuoteTest {
     private static final long MAKER = 1001;
     private static final long BOB = 1002;
     private static final int POST_ONLY = OrderFlag.POST_ONLY;
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
     private long sequence;
 
     @BeforeEach
@@ -201,7 +201,7 @@ class MassQuoteTest {
         exchange.journal.take();
         refused(RejectReason.RATE_LIMITED, quote(bid("99", "2")));
         accept(quote());
-        exchange.now += Exchange.SECOND;
+        exchange.now += EngineFixture.SECOND;
         accept(quote(bid("99", "2")));
     }
 

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.protocol.CommandIdentity.CLIENT_NUMBER;
 import static io.unidatum.exchange.protocol.CommandIdentity.GATEWAY_NUMBER;
 import static io.unidatum.exchange.protocol.CommandIdentity.REQUEST_ID;
@@ -42,7 +42,7 @@ class NumberedCommandTest {
     private static final long BOB = 1002;
     private static final int WINDOW = 1024;
 
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
     private final CommandGroupWriter group = new CommandGroupWriter();
     private final GroupOutcomeReader response = new GroupOutcomeReader();
     private ExchangeStateMachine machine = exchange.machine;
@@ -58,7 +58,7 @@ class NumberedCommandTest {
 
     @Test
     void shouldStayDormantUntilItsEncodingVersion() {
-        final Exchange older = Exchange.opened();
+        final EngineFixture older = EngineFixture.opened();
         accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         final int remembered = older.machine.rememberedRequestCount();
 
@@ -204,7 +204,7 @@ class NumberedCommandTest {
     void shouldKeepOutcomesAndGapsInASnapshot() {
         send(2, GATEWAY_NUMBER, buy());
         machine = new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) -> {});
-        Exchange.restore(machine, exchange.snapshot());
+        EngineFixture.restore(machine, exchange.snapshot());
 
         assertThat(machine.stateHash()).isEqualTo(exchange.machine.stateHash());
         assertThat(reasons(send(1, GATEWAY_NUMBER, buy(), buy(), buy()))).containsExactly(PASSED_OVER, NONE, NONE);
@@ -236,7 +236,7 @@ class NumberedCommandTest {
 
     @Test
     void shouldNotLetAnotherKeyUseOrEndAnEpoch() {
-        deliver(Exchange.ADAPTER, encode(1, 1, GATEWAY_NUMBER, buy()));
+        deliver(EngineFixture.ADAPTER, encode(1, 1, GATEWAY_NUMBER, buy()));
         assertThat(response.refusal()).isEqualTo(IN_DOUBT);
 
         assertThat(send(1, GATEWAY_NUMBER, buy()).get(0).replayed()).isFalse();
@@ -244,8 +244,8 @@ class NumberedCommandTest {
 
     @Test
     void shouldNotReplayASignedCommandUnderANewNumber() {
-        accept(exchange.operate(c -> c.setWithdrawalRules(Exchange.USD, 0, 1, 0, true, "")));
-        final byte[] withdrawal = command(ALICE, c -> c.requestWithdrawal(Exchange.USD, d("1"), 0, "abc"));
+        accept(exchange.operate(c -> c.setWithdrawalRules(EngineFixture.USD, 0, 1, 0, true, "")));
+        final byte[] withdrawal = command(ALICE, c -> c.requestWithdrawal(EngineFixture.USD, d("1"), 0, "abc"));
 
         final List<Response> outcomes = send(1, GATEWAY_NUMBER, withdrawal, withdrawal);
 
@@ -270,7 +270,7 @@ class NumberedCommandTest {
     void shouldExecuteGroupsWithoutAllocating() {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         machine = new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) -> {});
-        Exchange.restore(machine, exchange.snapshot());
+        EngineFixture.restore(machine, exchange.snapshot());
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 20 && allocated != 0; round++) {
             final byte[][] commands = new byte[200][];

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests one-cancels-the-other (OCO) orders. */
 class OcoTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @BeforeEach
     void trade() {
@@ -49,7 +49,7 @@ class OcoTest {
                         new Event.Terms(3, TAKER, 7, 0, 0, 0, 0, 0, 4, 0),
                         accepted(4, 8, "115.5", available, OrderType.STOP, "loss"),
                         new Event.Terms(4, TAKER, 9, d("105"), 0, 0, 0, 0, 3, 0),
-                        new Event.Rested(3, 3, d("95"), d("2"), Exchange.DEC_USD, BUY));
+                        new Event.Rested(3, 3, d("95"), d("2"), EngineFixture.DEC_USD, BUY));
     }
 
     @Test
@@ -83,9 +83,9 @@ class OcoTest {
         market.sell("1", "105"); // order 5
         market.exchange.journal.take();
         market.exchange.limit(MAKER, BUY, "1", "105"); // Order 6 is cancelled as a self-trade.
-        market.exchange.deposit(1002, Exchange.USD, "1");
+        market.exchange.deposit(1002, EngineFixture.USD, "1");
         accept(market.exchange.operate(1003, c -> c.createAccount(0)));
-        market.exchange.deposit(1003, Exchange.USD, "1000");
+        market.exchange.deposit(1003, EngineFixture.USD, "1000");
         market.exchange.journal.take();
         market.exchange.limit(1003, BUY, "1", "105"); // order 7
 
@@ -102,12 +102,12 @@ class OcoTest {
                                 d("2"),
                                 available,
                                 d("212.424"),
-                                Exchange.DEC_USD,
+                                EngineFixture.DEC_USD,
                                 BUY,
                                 CancelReason.OCO),
                         new Event.Triggered(
-                                4, TAKER, 12, d("105"), d("106"), available, d("212.424"), Exchange.DEC_USD, BUY),
-                        new Event.Rested(4, 7, d("106"), d("2"), Exchange.DEC_USD, BUY));
+                                4, TAKER, 12, d("105"), d("106"), available, d("212.424"), EngineFixture.DEC_USD, BUY),
+                        new Event.Rested(4, 7, d("106"), d("2"), EngineFixture.DEC_USD, BUY));
     }
 
     @Test
@@ -198,7 +198,7 @@ class OcoTest {
         assertThat(market.take())
                 .endsWith("cancelled 3 1 SELF_TRADE", "reduced 4 by 1 to 1 SELF_TRADE", "rested 4 1 @ 105");
         final Account maker = market.exchange.machine.state().accounts.get(MAKER);
-        final Asset dec = market.exchange.machine.state().assets.get(Exchange.DEC);
+        final Asset dec = market.exchange.machine.state().assets.get(EngineFixture.DEC);
         assertThat(maker.held(dec)).isEqualTo(d("2"));
         market.buy("1", "105"); // Order 6. From its first trade, the limit leg's hold is computed on its own.
         assertThat(maker.held(dec)).isZero();
@@ -276,7 +276,7 @@ class OcoTest {
                 d("2"),
                 available,
                 d("231.462"),
-                Exchange.DEC_USD,
+                EngineFixture.DEC_USD,
                 1000,
                 2000,
                 BUY,

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * readable.
  */
 class OlderSnapshotTest {
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldWriteEachVersionUntilTheNextIsSwitchedOn() {
@@ -54,7 +54,7 @@ class OlderSnapshotTest {
         trade();
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
         assertThat(restored.isSnapshotComplete()).isTrue();
         final int cut = exchange.log.size();
 
@@ -63,10 +63,10 @@ class OlderSnapshotTest {
         accept(exchange.trade(1001, OcoMessage.of(Side.SELL, "1", "120", "90")));
         exchange.limit(1002, Side.BUY, "1", "98");
         exchange.limit(1001, Side.SELL, "1", "98");
-        for (final Exchange.Logged entry : exchange.log.subList(cut, exchange.log.size())) {
+        for (final EngineFixture.Logged entry : exchange.log.subList(cut, exchange.log.size())) {
             final int length = restored.onCommand(
                     entry.time(), entry.key(), new UnsafeBuffer(entry.message()), 0, entry.message().length);
-            assertThat(Exchange.response(restored, length)).isEqualTo(entry.response());
+            assertThat(EngineFixture.response(restored, length)).isEqualTo(entry.response());
         }
         assertThat(restored.chainHash()).isEqualTo(exchange.machine.chainHash());
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());

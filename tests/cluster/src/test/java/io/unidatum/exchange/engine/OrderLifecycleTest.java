@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class OrderLifecycleTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
@@ -108,21 +108,21 @@ class OrderLifecycleTest {
         accept(exchange.operate(c -> c.setFeeTier(2, 100_000, 100_000)));
         accept(exchange.operate(1003, c -> c.createAccount(1)));
         accept(exchange.operate(1004, c -> c.createAccount(2)));
-        exchange.deposit(1004, Exchange.DEC, "100");
+        exchange.deposit(1004, EngineFixture.DEC, "100");
         final long fortune = Long.MAX_VALUE / 100 * 99;
-        accept(exchange.adapt(1003, c -> c.deposit(Exchange.BTC, fortune, 900)));
+        accept(exchange.adapt(1003, c -> c.deposit(EngineFixture.BTC, fortune, 900)));
         accept(exchange.trade(
-                1003, c -> c.newOrder(Exchange.DEC_BTC, BUY, OrderType.LIMIT, TimeInForce.GTC, fortune, d("1"), "")));
+                1003, c -> c.newOrder(EngineFixture.DEC_BTC, BUY, OrderType.LIMIT, TimeInForce.GTC, fortune, d("1"), "")));
         exchange.journal.take();
 
         final Response response = exchange.trade(
                 1004,
                 c -> c.newOrder(
-                        Exchange.DEC_BTC, SELL, OrderType.LIMIT, TimeInForce.GTC, Long.MAX_VALUE / 111, d("100"), ""));
+                        EngineFixture.DEC_BTC, SELL, OrderType.LIMIT, TimeInForce.GTC, Long.MAX_VALUE / 111, d("100"), ""));
 
         assertThat(response.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
         final Account seller = exchange.machine.state().accounts.get(1004);
-        final Asset dec = exchange.machine.state().assets.get(Exchange.DEC);
+        final Asset dec = exchange.machine.state().assets.get(EngineFixture.DEC);
         assertThat(seller.held(dec)).isEqualTo(d("99"));
         accept(exchange.cancel(1004, response.orderId()));
         assertThat(seller.available(dec)).isEqualTo(d("99"));
@@ -273,7 +273,7 @@ class OrderLifecycleTest {
         }
         assertThat(response.fee()).isEqualTo(20);
         final Account fees = exchange.machine.state().feeAccount();
-        final Asset usd = exchange.machine.state().assets.get(Exchange.USD);
+        final Asset usd = exchange.machine.state().assets.get(EngineFixture.USD);
         // The maker pays 0.1 % of 0.01 USD in total, which is 1,000 units. Each of the 100 taker orders pays 20 units.
         assertThat(fees.available(usd)).isEqualTo(1000 + 100 * 20);
     }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.engine.OrderMessage.stopLimit;
@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 class OrderListTest {
     private static final long TRADER = 1003;
 
-    private final Market market = new Market();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = new MarketFixture();
+    private final EngineFixture exchange = market.exchange;
     private final ExchangeState state = exchange.machine.state();
 
     @BeforeEach
@@ -47,7 +47,7 @@ class OrderListTest {
     void shouldBeRestoredFromASnapshot() {
         Invariants.check(state, "at the end");
         final ExchangeStateMachine restored = new ExchangeStateMachine((b, o, l, s, n, h, p) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
         Invariants.check(restored.state(), "restored");
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
     }
@@ -62,7 +62,7 @@ class OrderListTest {
         market.sell("1", "99");
 
         assertThat(open(3, 4, 5)).containsExactly("BOOK 2", "BOOK 3", "WAITING 3");
-        assertThat(held(Exchange.DEC)).isEqualTo("3");
+        assertThat(held(EngineFixture.DEC)).isEqualTo("3");
     }
 
     @Test
@@ -75,7 +75,7 @@ class OrderListTest {
 
         market.assertEvents(
                 "accepted 7", "traded 4/7 2 @ 110 BUY fees 0.22/0.44", "cancelled 5 2 OCO", "cancelled 3 3 OTO");
-        assertThat(held(Exchange.USD)).isEqualTo("0");
+        assertThat(held(EngineFixture.USD)).isEqualTo("0");
     }
 
     @Test
@@ -86,7 +86,7 @@ class OrderListTest {
         market.sell("6", "94");
 
         assertThat(open(3, 4, 5)).containsOnly("closed");
-        assertThat(state.accounts.get(TRADER).available(state.assets.get(Exchange.USD)))
+        assertThat(state.accounts.get(TRADER).available(state.assets.get(EngineFixture.USD)))
                 .isEqualTo(d("973.565"));
     }
 
@@ -101,7 +101,7 @@ class OrderListTest {
                 .noneMatch(event -> event.contains("SELF_TRADE"))
                 .contains("cancelled 5 3 OTO");
         assertThat(open(3, 5, 6, 7)).containsOnly("closed");
-        assertThat(state.accounts.get(TRADER).available(state.assets.get(Exchange.DEC)))
+        assertThat(state.accounts.get(TRADER).available(state.assets.get(EngineFixture.DEC)))
                 .isZero();
     }
 
@@ -131,18 +131,18 @@ class OrderListTest {
 
     @Test
     void shouldHoldForTheExitsOfASaleFromTheStart() {
-        exchange.deposit(TRADER, Exchange.DEC, "10");
+        exchange.deposit(TRADER, EngineFixture.DEC, "10");
         market.take();
         market.assertRejected(
                 RejectReason.INSUFFICIENT_BALANCE,
                 list(ListType.BRACKET, limit(SELL, "10", "101"), limit(BUY, "0", "100")));
         accept(list(ListType.BRACKET, limit(SELL, "5", "101"), limit(BUY, "0", "100")));
-        assertThat(held(Exchange.USD)).isEqualTo("501");
+        assertThat(held(EngineFixture.USD)).isEqualTo("501");
 
         market.buy("2", "101");
         accept(exchange.cancel(TRADER, 3));
 
-        assertThat(held(Exchange.USD)).isEqualTo("200.4");
+        assertThat(held(EngineFixture.USD)).isEqualTo("200.4");
     }
 
     @Test
@@ -155,7 +155,7 @@ class OrderListTest {
         market.sell("2", "99");
 
         assertThat(open(4)).containsExactly("BOOK 4");
-        assertThat(held(Exchange.DEC)).isEqualTo("4");
+        assertThat(held(EngineFixture.DEC)).isEqualTo("4");
     }
 
     @Test
@@ -174,7 +174,7 @@ class OrderListTest {
 
     @Test
     void shouldCancelAStopWithATakeProfitThatIsTriggered() {
-        exchange.deposit(TRADER, Exchange.DEC, "1");
+        exchange.deposit(TRADER, EngineFixture.DEC, "1");
         accept(list(ListType.OCO, OrderMessage.takeProfit(SELL, "1", "105"), OrderMessage.trailing(SELL, "1", "5")));
         market.buy("1", "104");
 
@@ -213,7 +213,7 @@ class OrderListTest {
 
     @Test
     void shouldBeDormantBeforeItsVersion() {
-        final Exchange older = Exchange.opened();
+        final EngineFixture older = EngineFixture.opened();
         accept(older.operate(c -> c.setEncodingVersion(6)));
         older.fund(TRADER, "1", "0");
 

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -26,7 +26,7 @@ class OrderOwnershipTest {
     private static final long OLD = 7;
     private static final long NEW = 8;
 
-    private Market market = Market.newest();
+    private MarketFixture market = MarketFixture.newest();
 
     @BeforeEach
     void connect() {
@@ -91,7 +91,7 @@ class OrderOwnershipTest {
 
     @Test
     void shouldReplayOlderEncodingsWithTheFirstOwner() {
-        market = new Market();
+        market = new MarketFixture();
         accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         connect();
         accept(send(NONE, quote("1")));

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -21,7 +21,7 @@ class PriceCollarTest {
     /** 5 %, in parts per million. */
     private static final int COLLAR = 50_000;
 
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @Test
     void shouldHaltBeforeATradeOutsideTheCollar() {
@@ -177,7 +177,7 @@ class PriceCollarTest {
 
     @Test
     void shouldCheckTheRules() {
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         final long day = 86_400 * SECOND;
         reject(RejectReason.UNKNOWN_INSTRUMENT, 0, 1_000_000, 1, 0, 0, 0, "");
         reject(RejectReason.UNKNOWN_INSTRUMENT, 77, 1_000_000, 1, 0, 0, 0, "");
@@ -209,10 +209,10 @@ class PriceCollarTest {
     @Test
     void shouldTradeAtTheLargestPricesThereAre() {
         // The collar's upper bound does not fit in 63 bits.
-        final Exchange exchange = market.exchange;
+        final EngineFixture exchange = market.exchange;
         final String price = "92233720368";
         accept(exchange.limit(MAKER, Side.SELL, "0.01", price));
-        exchange.deposit(TAKER, Exchange.USD, "5000000000");
+        exchange.deposit(TAKER, EngineFixture.USD, "5000000000");
         accept(exchange.limit(TAKER, Side.BUY, "0.01", price));
         market.rules(999_999, 0, 0);
         accept(exchange.limit(MAKER, Side.SELL, "0.01", price));

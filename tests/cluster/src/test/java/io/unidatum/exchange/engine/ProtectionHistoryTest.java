@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +39,7 @@ class ProtectionHistoryTest {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private Random random;
-    private Exchange exchange;
+    private EngineFixture exchange;
     private List<Consumer<ExchangeStateMachine>> history;
 
     @Test
@@ -50,10 +50,10 @@ class ProtectionHistoryTest {
 
             random = new Random(seed);
             history = new ArrayList<>();
-            exchange = Exchange.openedWithEverything();
+            exchange = EngineFixture.openedWithEverything();
             for (int i = 0; i < ACCOUNTS; i++) {
                 exchange.fund(FIRST_ACCOUNT + i, "500", "50000");
-                exchange.deposit(FIRST_ACCOUNT + i, Exchange.BTC, "10");
+                exchange.deposit(FIRST_ACCOUNT + i, EngineFixture.BTC, "10");
             }
             final List<byte[]> start = exchange.snapshot();
             final int framesBefore = exchange.journal.frames.size();
@@ -64,7 +64,7 @@ class ProtectionHistoryTest {
 
             final Restored first = new Restored(start);
             first.run(history.subList(0, cut));
-            final Restored second = new Restored(Exchange.snapshotOf(first.machine));
+            final Restored second = new Restored(EngineFixture.snapshotOf(first.machine));
             second.run(history.subList(cut, STEPS));
             Invariants.check(second.machine.state(), "restored");
             final List<RecordedJournal.Frame> frames = new ArrayList<>(first.journal.frames);
@@ -84,7 +84,7 @@ class ProtectionHistoryTest {
             final RecordedJournal[] holder = new RecordedJournal[1];
             machine = new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) ->
                     holder[0].onFrame(buffer, offset, length, sequence, count, hash, position));
-            Exchange.restore(machine, snapshot);
+            EngineFixture.restore(machine, snapshot);
             assertThat(machine.isSnapshotComplete()).isTrue();
             holder[0] = new RecordedJournal(machine);
             journal = holder[0];

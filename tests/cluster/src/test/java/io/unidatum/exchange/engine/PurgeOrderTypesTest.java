@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class PurgeOrderTypesTest {
     private static final int MAX_SLICES = 30;
 
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
     private final ExchangeStateMachine machine = exchange.machine;
 
     @BeforeEach

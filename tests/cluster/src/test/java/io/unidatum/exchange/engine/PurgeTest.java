@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -32,8 +32,8 @@ class PurgeTest {
     private static final int ORDERS = 2 * SLICE + 500;
     private static final int MAX_TIMERS = 10;
 
-    private final Market market = new Market();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = new MarketFixture();
+    private final EngineFixture exchange = market.exchange;
     private final ExchangeStateMachine machine = exchange.machine;
 
     @BeforeEach
@@ -93,7 +93,7 @@ class PurgeTest {
         final byte[] command = exchange.log.get(exchange.log.size() - 1).message();
         finish();
         accept(market.sell("1", "100"));
-        final Response retry = exchange.send(Exchange.OPERATOR, command);
+        final Response retry = exchange.send(EngineFixture.OPERATOR, command);
 
         assertThat(retry.replayed()).isTrue();
         assertThat(retry.leavesQuantity()).isEqualTo(ORDERS);
@@ -103,7 +103,7 @@ class PurgeTest {
     @Test
     void shouldLetOtherMarketsTradeAndKeepTheirLaterOrders() {
         openWith(limit(SELL, "1", "100"));
-        exchange.deposit(MAKER, Exchange.BTC, "2");
+        exchange.deposit(MAKER, EngineFixture.BTC, "2");
         cancelAll(Side.NULL_VAL);
 
         accept(bitcoin(MAKER, SELL, "2", TimeInForce.GTC));
@@ -128,7 +128,7 @@ class PurgeTest {
         accept(exchange.cancel(MAKER, 2));
         finish();
 
-        assertThat(exchange.send(Exchange.GATEWAY, refused).status()).isEqualTo(OrderStatus.NEW);
+        assertThat(exchange.send(EngineFixture.GATEWAY, refused).status()).isEqualTo(OrderStatus.NEW);
         assertThat(machine.tradeCount()).isZero();
         assertThat(machine.openOrderCount()).isEqualTo(2);
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -30,25 +30,25 @@ class QuoteAllocationTest {
     private static final long STEP_NS = 1_000_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @Test
     void shouldQuoteInBatchesAndCancelWithoutAllocating() {
         exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS));
-        Exchange.accept(exchange.operate(c -> c.setVolumeTier(0, Exchange.USD, 1)));
-        Exchange.accept(exchange.operate(c -> c.setMarketFees(DEC_USD, 0, -500, 1_000, true)));
+        EngineFixture.accept(exchange.operate(c -> c.setVolumeTier(0, EngineFixture.USD, 1)));
+        EngineFixture.accept(exchange.operate(c -> c.setMarketFees(DEC_USD, 0, -500, 1_000, true)));
         for (int i = 0; i < ACCOUNTS; i++) {
             exchange.fund(1000 + i, "1000000", "100000000");
-            Exchange.accept(exchange.trade(1000 + i, c -> c.setSubAccount(0, "desk")));
-            Exchange.accept(exchange.trade(
-                    1000 + i, c -> c.setMakerProtection(DEC_USD, 20_000_000L, Exchange.SECOND, STEP_NS)));
+            EngineFixture.accept(exchange.trade(1000 + i, c -> c.setSubAccount(0, "desk")));
+            EngineFixture.accept(exchange.trade(
+                    1000 + i, c -> c.setMakerProtection(DEC_USD, 20_000_000L, EngineFixture.SECOND, STEP_NS)));
             if (i % 2 == 0) {
                 exchange.operate(1000 + i, c -> c.setAccountLimits(0, 0, 0, Long.MAX_VALUE));
             }
         }
-        Exchange.accept(exchange.operate(1001, c -> c.setApiKey(1, 1, true)));
+        EngineFixture.accept(exchange.operate(1001, c -> c.setApiKey(1, 1, true)));
         for (final String asset : List.of("DEC", "USD")) {
-            Exchange.accept(
+            EngineFixture.accept(
                     exchange.operate(1001, c -> c.setSpendingLimit(1, asset, Long.MAX_VALUE, SpendingPeriod.DAY)));
         }
         exchange.commands.actor = 1;
@@ -71,7 +71,7 @@ class QuoteAllocationTest {
         for (int i = 0; i < commands.size(); i++) {
             exchange.now += STEP_NS;
             final DirectBuffer command = commands.get(i);
-            machine.onCommand(exchange.now, Exchange.GATEWAY, command, 0, command.capacity());
+            machine.onCommand(exchange.now, EngineFixture.GATEWAY, command, 0, command.capacity());
         }
     }
 
@@ -82,7 +82,7 @@ class QuoteAllocationTest {
         c.requestIdHigh = round + 100;
         c.requestId = 0;
         for (int i = 0; i < COMMANDS; i++) {
-            c.validUntil = exchange.now + (i + 1) * STEP_NS + Exchange.SECOND;
+            c.validUntil = exchange.now + (i + 1) * STEP_NS + EngineFixture.SECOND;
             final byte[] message =
                     switch (random.nextInt(13)) {
                         case 0 -> {
@@ -91,7 +91,7 @@ class QuoteAllocationTest {
                         }
                         case 1 -> {
                             next(c, random);
-                            yield c.setDeadManTimer((1 + random.nextInt(3)) * Exchange.SECOND);
+                            yield c.setDeadManTimer((1 + random.nextInt(3)) * EngineFixture.SECOND);
                         }
                         case 2, 3, 4, 5 -> quote(c, random);
                         case 6 -> bracket(c, random);

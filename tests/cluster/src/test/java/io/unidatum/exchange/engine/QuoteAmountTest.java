@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.forAmount;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests market buys that specify a quote amount instead of a quantity. */
 class QuoteAmountTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @AfterEach
     void shouldHoldWhatOrdersNeed() {
@@ -59,7 +59,7 @@ class QuoteAmountTest {
                 "traded 1/2 1 @ 100 BUY fees 0.1/0.2",
                 "cancelled 2 1.35 NO_LIQUIDITY");
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset usd = market.exchange.machine.state().assets.get(Exchange.USD);
+        final Asset usd = market.exchange.machine.state().assets.get(EngineFixture.USD);
         assertThat(taker.held(usd)).isZero();
         assertThat(taker.available(usd)).isEqualTo(d("100000000") - d("100.2"));
     }
@@ -99,7 +99,7 @@ class QuoteAmountTest {
 
     @Test
     void shouldBuyNoMoreThanTheLargestOrder() {
-        accept(market.exchange.operate(c -> c.setInstrumentRules(Exchange.DEC_USD, d("2"), 100_000, 0, 0, 0, "")));
+        accept(market.exchange.operate(c -> c.setInstrumentRules(EngineFixture.DEC_USD, d("2"), 100_000, 0, 0, 0, "")));
         market.sell("2", "100");
         market.sell("2", "100");
         assertThat(send(TAKER, forAmount("1000")).filledQuantity()).isEqualTo(d("2"));

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -19,7 +19,7 @@ final class QuoteAmountWorkTest {
      */
     @Test
     void shouldLookAtNoMoreOrdersThanAnAmountPaysFor() {
-        final Market market = new Market();
+        final MarketFixture market = new MarketFixture();
         for (int i = 0; i < MAKERS; i++) {
             market.sell("0.01", "100");
         }
@@ -35,8 +35,8 @@ final class QuoteAmountWorkTest {
                 assertEquals(0, lots(order, 1, ticks, 100));
             }
         });
-        assertThat(lots(order, Exchange.d("100"), ticks, MAKERS)).isEqualTo(100);
-        assertThat(lots(order, Exchange.d("1000000"), ticks, MAKERS)).isEqualTo(MAKERS);
+        assertThat(lots(order, EngineFixture.d("100"), ticks, MAKERS)).isEqualTo(100);
+        assertThat(lots(order, EngineFixture.d("1000000"), ticks, MAKERS)).isEqualTo(MAKERS);
         assertThat(state.openOrders.size()).isEqualTo(MAKERS);
     }
 

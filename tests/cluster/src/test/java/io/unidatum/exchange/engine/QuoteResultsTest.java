@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC_USD;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests mass quotes that report their levels, skip crossing ones, or come in a batch. */
 class QuoteResultsTest {
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     @AfterEach
     void checkInvariants() {
@@ -71,10 +71,10 @@ class QuoteResultsTest {
         final Response first = quote(OrderFlag.REPORT_LEVELS, levels);
         final byte[] message = exchange.log.get(exchange.log.size() - 1).message();
         quote(0);
-        final Exchange restarted = new Exchange();
-        Exchange.restore(restarted.machine, exchange.snapshot());
+        final EngineFixture restarted = new EngineFixture();
+        EngineFixture.restore(restarted.machine, exchange.snapshot());
 
-        final Response retry = restarted.send(Exchange.GATEWAY, message);
+        final Response retry = restarted.send(EngineFixture.GATEWAY, message);
 
         assertThat(retry.replayed()).isTrue();
         assertThat(summary(retry)).isEqualTo(summary(first));
@@ -90,7 +90,7 @@ class QuoteResultsTest {
 
     @Test
     void shouldKnowNoneOfThisBeforeItsEncodingVersion() {
-        final Exchange older = new Market().exchange;
+        final EngineFixture older = new MarketFixture().exchange;
         accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
 
         assertThat(batch(older)).containsExactly(RejectReason.MALFORMED);
@@ -99,7 +99,7 @@ class QuoteResultsTest {
                 .isEqualTo(RejectReason.UNKNOWN_ENUM_VALUE);
     }
 
-    private static List<RejectReason> batch(final Exchange target) {
+    private static List<RejectReason> batch(final EngineFixture target) {
         target.trade(
                 MAKER,
                 c -> c.batch(Stream.of(DEC_USD, 77L, BTC_USD)

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.Side;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a restored exchange does not reuse ids that were issued before the loss. */
 class RaiseIdsTest {
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @BeforeEach
     void fund() {

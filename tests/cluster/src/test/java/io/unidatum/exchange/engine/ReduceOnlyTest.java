@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.market;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests position tracking and reduce-only orders. */
 class ReduceOnlyTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     /** The taker buys 4 at 100 from the maker. */
     @BeforeEach

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReducingRiskTest {
     private static final int FLOOD = 200;
 
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     static Stream<Named<Function<Commands, byte[]>>> commands() {
         return Stream.of(
@@ -57,9 +57,9 @@ class ReducingRiskTest {
         accept(exchange.operate(MAKER, c -> c.setAccount(AccountStatus.BLOCKED, 0, 1, 1, "blocked")));
         market.set(InstrumentStatus.HALTED);
 
-        accept(exchange.operate(c -> c.setPrincipal(Exchange.NODE, Role.NODE, true)));
-        accept(exchange.send(Exchange.NODE, 0, c -> c.reportSpace(0, true)));
-        accept(exchange.send(Exchange.NODE, 0, c -> c.reportSpace(1, true)));
+        accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
+        accept(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(0, true)));
+        accept(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(1, true)));
         assertThat(market.sell("1", "101").reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
 
         accept(exchange.trade(MAKER, c -> c.openSender(CommandRules.MAX_FIRM_WINDOW)));

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.DEC_BTC;
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_BTC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.OrderType.LIMIT;
 import static io.unidatum.exchange.sbe.common.OrderType.MARKET;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -31,7 +31,7 @@ class RejectTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final int BLOCK = 8;
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
     private long order;
 
     @BeforeEach
@@ -157,13 +157,13 @@ class RejectTest {
     @Test
     void shouldRejectMoreOrdersASecondThanAllowed() {
         accept(exchange.operate(ALICE, c -> c.setAccount(AccountStatus.ACTIVE, 0, 0, 2, "")));
-        exchange.now += Exchange.SECOND;
+        exchange.now += EngineFixture.SECOND;
         accept(exchange.limit(ALICE, BUY, "1", "1"));
         accept(exchange.amend(ALICE, order, "0", "9"));
         rejected(RejectReason.RATE_LIMITED, ALICE, c -> limit(c, DEC_USD, "1", "1"));
         rejected(RejectReason.RATE_LIMITED, ALICE, c -> c.amend(order, "", 0, d("8")));
         accept(exchange.cancel(ALICE, order));
-        exchange.now += Exchange.SECOND;
+        exchange.now += EngineFixture.SECOND;
         accept(exchange.limit(ALICE, BUY, "1", "1"));
     }
 
@@ -204,17 +204,17 @@ class RejectTest {
 
     @Test
     void shouldRejectABalanceBeyond64Bits() {
-        rejected(RejectReason.BALANCE_OVERFLOW, Exchange.ADAPTER, ALICE, c -> c.deposit(DEC, Long.MAX_VALUE, 900));
-        rejected(RejectReason.BALANCE_OVERFLOW, Exchange.OPERATOR, ALICE, c -> c.adjust(USD, Long.MAX_VALUE, ""));
-        rejected(RejectReason.INSUFFICIENT_BALANCE, Exchange.OPERATOR, ALICE, c -> c.adjust(USD, -d("20000"), ""));
-        rejected(RejectReason.INVALID_AMOUNT, Exchange.OPERATOR, ALICE, c -> c.adjust(USD, 0, ""));
-        rejected(RejectReason.INVALID_AMOUNT, Exchange.ADAPTER, ALICE, c -> c.deposit(DEC, 0, 901));
-        rejected(RejectReason.DUPLICATE_DEPOSIT, Exchange.ADAPTER, BOB, c -> c.deposit(DEC, 1, 1));
-        rejected(RejectReason.UNKNOWN_ASSET, Exchange.ADAPTER, BOB, c -> c.deposit(77, 1, 902));
+        rejected(RejectReason.BALANCE_OVERFLOW, EngineFixture.ADAPTER, ALICE, c -> c.deposit(DEC, Long.MAX_VALUE, 900));
+        rejected(RejectReason.BALANCE_OVERFLOW, EngineFixture.OPERATOR, ALICE, c -> c.adjust(USD, Long.MAX_VALUE, ""));
+        rejected(RejectReason.INSUFFICIENT_BALANCE, EngineFixture.OPERATOR, ALICE, c -> c.adjust(USD, -d("20000"), ""));
+        rejected(RejectReason.INVALID_AMOUNT, EngineFixture.OPERATOR, ALICE, c -> c.adjust(USD, 0, ""));
+        rejected(RejectReason.INVALID_AMOUNT, EngineFixture.ADAPTER, ALICE, c -> c.deposit(DEC, 0, 901));
+        rejected(RejectReason.DUPLICATE_DEPOSIT, EngineFixture.ADAPTER, BOB, c -> c.deposit(DEC, 1, 1));
+        rejected(RejectReason.UNKNOWN_ASSET, EngineFixture.ADAPTER, BOB, c -> c.deposit(77, 1, 902));
     }
 
     private void rejected(final RejectReason reason, final long account, final Function<Commands, byte[]> command) {
-        rejected(reason, Exchange.GATEWAY, account, command);
+        rejected(reason, EngineFixture.GATEWAY, account, command);
     }
 
     private void rejected(

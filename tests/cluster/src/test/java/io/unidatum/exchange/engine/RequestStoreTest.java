@@ -42,7 +42,7 @@ class RequestStoreTest {
             plain.clear();
             ticks.clear();
             RequestStore store = new RequestStore(CAPACITY, new KeyedHash(key), new SnapshotBarrier());
-            long now = Exchange.START;
+            long now = EngineFixture.START;
             long orderId = 0;
             for (final int step : steps) {
                 // Usually advance by less than a millisecond, and occasionally by seconds or more than a turn of the

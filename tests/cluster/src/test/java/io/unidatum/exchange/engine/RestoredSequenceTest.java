@@ -15,8 +15,8 @@ class RestoredSequenceTest {
         long lost = backup(9).limit(1001, Side.SELL, "1", "100").lastSequence();
 
         for (int seconds = 1; seconds <= 2; seconds++) {
-            final Exchange restored = backup(9);
-            restored.now += seconds * Exchange.SECOND;
+            final EngineFixture restored = backup(9);
+            restored.now += seconds * EngineFixture.SECOND;
             restored.machine.onRestored(restored.now);
             restored.machine.onNewTerm(restored.now);
             final long gapEnd = restored.machine.lastSequence();
@@ -30,18 +30,18 @@ class RestoredSequenceTest {
 
     @Test
     void shouldReplayOlderEncodingsAsBefore() {
-        final Exchange exchange = backup(8);
+        final EngineFixture exchange = backup(8);
         final long hash = exchange.machine.stateHash();
 
-        exchange.machine.onRestored(exchange.now + Exchange.SECOND);
+        exchange.machine.onRestored(exchange.now + EngineFixture.SECOND);
 
         assertThat(exchange.machine.stateHash()).isEqualTo(hash);
         assertThat(exchange.journal.take()).isEmpty();
     }
 
-    private static Exchange backup(final int encodingVersion) {
-        final Exchange exchange = Exchange.openedWithEverything();
-        Exchange.accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
+    private static EngineFixture backup(final int encodingVersion) {
+        final EngineFixture exchange = EngineFixture.openedWithEverything();
+        EngineFixture.accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
         exchange.fund(1001, "100", "1000");
         exchange.journal.take();
         return exchange;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.TraderCommands.Level;
@@ -18,19 +18,19 @@ import org.junit.jupiter.api.Test;
 /** Tests journal retention, and the behaviour when nodes are short of disk space. */
 class RetentionTest {
     private static final long ALICE = 1001;
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @BeforeEach
     void register() {
         exchange.fund(ALICE, "1000", "100000");
-        accept(exchange.operate(c -> c.setPrincipal(Exchange.NODE, Role.NODE, true)));
+        accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
         accept(exchange.operate(c -> c.setRetention(0, 2)));
         accept(exchange.operate(c -> c.setConsumer("ledger", true, "books")));
     }
 
     @Test
     void shouldBeUnsupportedBeforeEncodingVersion3() {
-        final Exchange old = Exchange.opened();
+        final EngineFixture old = EngineFixture.opened();
         for (final SampleCommands sample : SampleCommands.ofVersion2()) {
             assertThat(old.send(sample.key, sample.account, sample.command).reason())
                     .as("%s", sample)
@@ -106,30 +106,30 @@ class RetentionTest {
         acknowledge("ledger", 5, 320);
         final Business before = Business.of(exchange.machine);
         accept(adapt(c -> c.acknowledge("ledger", 5, 320)));
-        accept(exchange.send(Exchange.NODE, 0, c -> c.reportSpace(1, false)));
+        accept(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(1, false)));
         assertThat(Business.of(exchange.machine)).isEqualTo(before);
     }
 
     @Test
     void shouldKeepTheJournalForTheMargin() {
-        accept(exchange.operate(c -> c.setRetention(128 * Exchange.SECOND, 2)));
+        accept(exchange.operate(c -> c.setRetention(128 * EngineFixture.SECOND, 2)));
         final long first = exchange.machine.lastSequence();
         final long position = exchange.machine.journalPosition();
         acknowledge("ledger", first, position);
-        exchange.now += 127 * Exchange.SECOND;
+        exchange.now += 127 * EngineFixture.SECOND;
         acknowledge("ledger", exchange.machine.lastSequence(), exchange.machine.journalPosition());
         assertFloor(0, 0);
-        exchange.now += 2 * Exchange.SECOND;
+        exchange.now += 2 * EngineFixture.SECOND;
         acknowledge("ledger", exchange.machine.lastSequence(), exchange.machine.journalPosition());
         assertFloor(first, position);
     }
 
     @Test
     void shouldKeepAtMost256Checkpoints() {
-        accept(exchange.operate(c -> c.setRetention(Exchange.SECOND, 2)));
+        accept(exchange.operate(c -> c.setRetention(EngineFixture.SECOND, 2)));
         accept(exchange.operate(c -> c.setConsumer("stuck", true, "")));
         for (int i = 0; i < 300; i++) {
-            exchange.now += 3 * Exchange.SECOND;
+            exchange.now += 3 * EngineFixture.SECOND;
             acknowledge("ledger", exchange.machine.lastSequence(), exchange.machine.journalPosition());
         }
         assertThat(exchange.machine.retention().checkpoints().size()).isEqualTo(256);
@@ -150,10 +150,10 @@ class RetentionTest {
             return message;
         });
         rejected(RejectReason.INVALID_DURATION, c -> c.setRetention(-1, 1));
-        rejected(RejectReason.INVALID_DURATION, c -> c.setRetention(367L * 86_400 * Exchange.SECOND, 1));
+        rejected(RejectReason.INVALID_DURATION, c -> c.setRetention(367L * 86_400 * EngineFixture.SECOND, 1));
         rejected(RejectReason.INVALID_LIMIT, c -> c.setRetention(0, 0));
         rejected(RejectReason.INVALID_LIMIT, c -> c.setRetention(0, 17));
-        assertThat(exchange.send(Exchange.NODE, 0, c -> c.reportSpace(16, true)).reason())
+        assertThat(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(16, true)).reason())
                 .isEqualTo(RejectReason.INVALID_LIMIT);
         for (int i = 1; i < 16; i++) {
             final String name = "consumer-" + i;
@@ -177,14 +177,14 @@ class RetentionTest {
         suspended(exchange.trade(
                 ALICE,
                 c -> c.massQuote(DEC_USD, 0, SelfTradePrevention.CANCEL_NEWEST, new Level(Side.BUY, d("90"), d("2")))));
-        suspended(exchange.trade(ALICE, c -> c.requestWithdrawal(Exchange.DEC, d("3"), d("1"), "DECab")));
+        suspended(exchange.trade(ALICE, c -> c.requestWithdrawal(EngineFixture.DEC, d("3"), d("1"), "DECab")));
         suspended(exchange.amend(ALICE, order, "100", "6"));
         suspended(exchange.amend(ALICE, order, "99", "0"));
         assertThat(exchange.limit(1009, Side.SELL, "1", "101").reason()).isEqualTo(RejectReason.UNKNOWN_ACCOUNT);
 
         accept(exchange.amend(ALICE, order, "0", "4"));
         accept(exchange.trade(ALICE, c -> c.massQuote(DEC_USD, 0, SelfTradePrevention.CANCEL_NEWEST)));
-        exchange.deposit(ALICE, Exchange.DEC, "1");
+        exchange.deposit(ALICE, EngineFixture.DEC, "1");
         accept(exchange.cancel(ALICE, order));
         accept(exchange.trade(ALICE, c -> c.massCancel(0, Side.NULL_VAL)));
         assertRestored();
@@ -203,15 +203,15 @@ class RetentionTest {
     }
 
     private void assertRestored() {
-        final Exchange restored = new Exchange();
-        Exchange.restore(restored.machine, exchange.snapshot());
+        final EngineFixture restored = new EngineFixture();
+        EngineFixture.restore(restored.machine, exchange.snapshot());
         assertThat(restored.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
         assertThat(restored.machine.retention().isOrderEntrySuspended())
                 .isEqualTo(exchange.machine.retention().isOrderEntrySuspended());
     }
 
     private void report(final int memberId, final boolean scarce) {
-        accept(exchange.send(Exchange.NODE, 0, c -> c.reportSpace(memberId, scarce)));
+        accept(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(memberId, scarce)));
     }
 
     private void acknowledge(final String consumer, final long sequence, final long position) {
@@ -219,7 +219,7 @@ class RetentionTest {
     }
 
     private Response adapt(final Function<Commands, byte[]> command) {
-        return exchange.send(Exchange.ADAPTER, 0, command);
+        return exchange.send(EngineFixture.ADAPTER, 0, command);
     }
 
     private void assertFloor(final long sequence, final long position) {

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.ConnectionState;
@@ -55,18 +55,18 @@ public enum SampleCommands {
             OPERATOR, 0, c -> c.createInstrument(9, "BTC/DEC", 3, 1, d("0.01"), d("0.01"), d("1000"), 50_000)),
     SET_INSTRUMENT_STATUS(OPERATOR, 0, c -> c.setInstrumentStatus(DEC_USD, InstrumentStatus.HALTED, "why")),
     CALL_AUCTION(
-            OPERATOR, 0, c -> c.setInstrumentStatus(DEC_USD, InstrumentStatus.AUCTION, 2 * Exchange.SECOND, "why")),
+            OPERATOR, 0, c -> c.setInstrumentStatus(DEC_USD, InstrumentStatus.AUCTION, 2 * EngineFixture.SECOND, "why")),
     SET_INSTRUMENT_RULES(
             OPERATOR,
             0,
             c -> c.setInstrumentRules(
-                    DEC_USD, d("1000"), 100_000, 50_000, Exchange.SECOND, 2 * Exchange.SECOND, "why")),
+                    DEC_USD, d("1000"), 100_000, 50_000, EngineFixture.SECOND, 2 * EngineFixture.SECOND, "why")),
     CREATE_ACCOUNT(OPERATOR, 1009, c -> c.createAccount(0)),
     SET_ACCOUNT(OPERATOR, 1001, c -> c.setAccount(AccountStatus.BLOCKED, 0, 5, 5, "why")),
     SET_FEE_TIER(OPERATOR, 0, c -> c.setFeeTier(1, 10, 20)),
     SET_API_KEY(OPERATOR, 1001, c -> c.setApiKey(5, 1, true)),
     SET_PRINCIPAL(OPERATOR, 0, c -> c.setPrincipal(new PrincipalKey(7, 7, 7, 7), Role.OPERATOR, true)),
-    DEPOSIT(Exchange.ADAPTER, 1001, c -> c.deposit(1, d("5"), 99)),
+    DEPOSIT(EngineFixture.ADAPTER, 1001, c -> c.deposit(1, d("5"), 99)),
     ADJUST(OPERATOR, 1001, c -> c.adjust(1, -d("5"), "why")),
     RECORD_STATE_HASH(OPERATOR, 0, Commands::recordStateHash),
     SET_ENCODING_VERSION(OPERATOR, 0, c -> c.setEncodingVersion(3)),
@@ -84,17 +84,17 @@ public enum SampleCommands {
     BATCH(GATEWAY, 1001, c -> c.batch(c.cancel(1, ""))),
     SET_CONNECTION(GATEWAY, 1001, c -> {
         c.connectionId = 7;
-        return c.setConnection(5, Exchange.SECOND, ConnectionState.OPEN);
+        return c.setConnection(5, EngineFixture.SECOND, ConnectionState.OPEN);
     }),
-    SET_DEAD_MAN_TIMER(GATEWAY, 1001, c -> c.setDeadManTimer(5 * Exchange.SECOND)),
+    SET_DEAD_MAN_TIMER(GATEWAY, 1001, c -> c.setDeadManTimer(5 * EngineFixture.SECOND)),
     SET_ACCOUNT_LIMITS(OPERATOR, 1001, c -> c.setAccountLimits(DEC_USD, d("10"), d("2000"), d("1000"))),
-    SET_WITHDRAWAL_RULES(OPERATOR, 0, c -> c.setWithdrawalRules(Exchange.DEC, d("0.2"), d("1"), d("100"), true, "why")),
-    REQUEST_WITHDRAWAL(GATEWAY, 1001, c -> c.requestWithdrawal(Exchange.DEC, d("3"), d("1"), "DECab")),
-    END_WITHDRAWAL(Exchange.ADAPTER, 1001, c -> c.endWithdrawal(1, WithdrawalState.COMPLETED, d("0.1"), 7, "")),
+    SET_WITHDRAWAL_RULES(OPERATOR, 0, c -> c.setWithdrawalRules(EngineFixture.DEC, d("0.2"), d("1"), d("100"), true, "why")),
+    REQUEST_WITHDRAWAL(GATEWAY, 1001, c -> c.requestWithdrawal(EngineFixture.DEC, d("3"), d("1"), "DECab")),
+    END_WITHDRAWAL(EngineFixture.ADAPTER, 1001, c -> c.endWithdrawal(1, WithdrawalState.COMPLETED, d("0.1"), 7, "")),
     SET_CONSUMER(OPERATOR, 0, c -> c.setConsumer("other", true, "why")),
-    ACKNOWLEDGE_JOURNAL(Exchange.ADAPTER, 0, c -> c.acknowledge("ledger", 1, 32)),
-    SET_RETENTION(OPERATOR, 0, c -> c.setRetention(Exchange.SECOND, 1)),
-    REPORT_JOURNAL_SPACE(Exchange.NODE, 0, c -> c.reportSpace(1, true));
+    ACKNOWLEDGE_JOURNAL(EngineFixture.ADAPTER, 0, c -> c.acknowledge("ledger", 1, 32)),
+    SET_RETENTION(OPERATOR, 0, c -> c.setRetention(EngineFixture.SECOND, 1)),
+    REPORT_JOURNAL_SPACE(EngineFixture.NODE, 0, c -> c.reportSpace(1, true));
 
     public final PrincipalKey key;
     public final long account;
@@ -136,25 +136,25 @@ public enum SampleCommands {
     /** Keys that have a role, and one that has none. */
     public static List<PrincipalKey> keys() {
         return List.of(
-                OPERATOR, GATEWAY, Exchange.ADAPTER, Exchange.NODE, new PrincipalKey(0, 0, 0, 1), PrincipalKey.NONE);
+                OPERATOR, GATEWAY, EngineFixture.ADAPTER, EngineFixture.NODE, new PrincipalKey(0, 0, 0, 1), PrincipalKey.NONE);
     }
 
-    public static Exchange exchange() {
-        final Exchange exchange = Exchange.openedWithEverything();
+    public static EngineFixture exchange() {
+        final EngineFixture exchange = EngineFixture.openedWithEverything();
         prepare(exchange);
         return exchange;
     }
 
     /** Sets up the state in which the samples are valid. */
-    public static void prepare(final Exchange exchange) {
+    public static void prepare(final EngineFixture exchange) {
         exchange.fund(1001, "1000", "1000");
         exchange.fund(1002, "1000", "1000");
         exchange.limit(1001, Side.SELL, "5", "100");
         exchange.ioc(1002, Side.BUY, "0.01", "100");
         exchange.trade(1001, OrderMessage.stop(Side.SELL, "1", "70"));
-        exchange.operate(c -> c.setWithdrawalRules(Exchange.DEC, d("0.1"), d("1"), 0, true, "why"));
-        exchange.trade(1001, c -> c.requestWithdrawal(Exchange.DEC, d("2"), d("1"), "DECab"));
-        Exchange.accept(exchange.operate(c -> c.setPrincipal(Exchange.NODE, Role.NODE, true)));
-        Exchange.accept(exchange.operate(c -> c.setConsumer("ledger", true, "")));
+        exchange.operate(c -> c.setWithdrawalRules(EngineFixture.DEC, d("0.1"), d("1"), 0, true, "why"));
+        exchange.trade(1001, c -> c.requestWithdrawal(EngineFixture.DEC, d("2"), d("1"), "DECab"));
+        EngineFixture.accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
+        EngineFixture.accept(exchange.operate(c -> c.setConsumer("ledger", true, "")));
     }
 }

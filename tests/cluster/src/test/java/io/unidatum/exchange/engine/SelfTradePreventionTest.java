@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each self-trade prevention mode. The incoming order's mode applies. */
 class SelfTradePreventionTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     /**
      * Places three sell orders: 1 DEC at 99 from the maker, 1 DEC at 100 from the taker's own account, and 5 DEC at 100
@@ -87,7 +87,7 @@ class SelfTradePreventionTest {
         final Response response = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // order 5
 
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset dec = market.exchange.machine.state().assets.get(Exchange.DEC);
+        final Asset dec = market.exchange.machine.state().assets.get(EngineFixture.DEC);
         assertThat(taker.held(dec)).isEqualTo(d("6"));
         assertThat(market.exchange.journal.take())
                 .element(1)
@@ -102,7 +102,7 @@ class SelfTradePreventionTest {
                         d("5"),
                         d("999994"),
                         d("6"),
-                        Exchange.DEC_USD,
+                        EngineFixture.DEC_USD,
                         SELL,
                         CancelReason.SELF_TRADE));
         assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);

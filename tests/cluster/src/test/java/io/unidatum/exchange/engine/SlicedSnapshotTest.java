@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -51,7 +51,7 @@ class SlicedSnapshotTest {
     @Test
     void shouldKeepKeysAndRequestsThatChangeOnEitherSideOfTheScan() {
         for (int scanned = 0; scanned < 50; scanned += 2) {
-            final Exchange exchange = withBids(3);
+            final EngineFixture exchange = withBids(3);
             final long requestId = exchange.commands.requestId;
             accept(exchange.operate(BUYER, c -> c.setApiKey(2, 1, true)));
             accept(exchange.operate(BUYER, c -> c.setApiKey(4, 1, true)));
@@ -60,7 +60,7 @@ class SlicedSnapshotTest {
 
             final RequestStore requests = exchange.machine.state().requests;
             requests.extend(
-                    requests.find(exchange.commands.requestIdHigh, requestId), exchange.now + 20 * Exchange.SECOND);
+                    requests.find(exchange.commands.requestIdHigh, requestId), exchange.now + 20 * EngineFixture.SECOND);
             for (final long id : new long[] {1, 2, 3, 4, 5, 4}) {
                 accept(exchange.operate(BUYER, c -> c.setApiKey(id, 2, false)));
             }
@@ -71,10 +71,10 @@ class SlicedSnapshotTest {
 
     @Test
     void shouldKeepTheChargesOfASpendingLimitThatIsLifted() {
-        final Exchange exchange = withBids(0);
+        final EngineFixture exchange = withBids(0);
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         accept(exchange.operate(BUYER, c -> c.setApiKey(1, 1, true)));
-        accept(exchange.operate(BUYER, c -> c.setSpendingLimit(1, "USD", Exchange.d("100"), SpendingPeriod.TOTAL)));
+        accept(exchange.operate(BUYER, c -> c.setSpendingLimit(1, "USD", EngineFixture.d("100"), SpendingPeriod.TOTAL)));
         exchange.commands.actor = 1;
         accept(exchange.limit(BUYER, Side.BUY, "1", "10"));
         exchange.commands.actor = 0;
@@ -87,7 +87,7 @@ class SlicedSnapshotTest {
 
     @Test
     void shouldCopyNoMoreAtOnceFromALargerState() {
-        final Exchange large = withBids(1000);
+        final EngineFixture large = withBids(1000);
         final SlicedSnapshot snapshot = new SlicedSnapshot(large.machine);
         final int atBeginning = snapshot.messageCount();
         assertThat(atBeginning).isEqualTo(new SlicedSnapshot(withBids(1).machine).messageCount());
@@ -122,15 +122,15 @@ class SlicedSnapshotTest {
         final Account account = machine.state().accounts.get(BUYER);
         machine.beginSnapshot(DISCARD);
 
-        account.addAvailable(machine.state().assets.get(Exchange.USD), 1);
+        account.addAvailable(machine.state().assets.get(EngineFixture.USD), 1);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> machine.continueSnapshot(Integer.MAX_VALUE))
                 .withMessageContaining("do not add up");
     }
 
-    private static Exchange withBids(final int count) {
-        final Exchange exchange = Exchange.openedWithEverything();
+    private static EngineFixture withBids(final int count) {
+        final EngineFixture exchange = EngineFixture.openedWithEverything();
         exchange.fund(BUYER, "1", "1000000");
         exchange.fund(SELLER, "10", "1");
         for (int i = 0; i < count; i++) {

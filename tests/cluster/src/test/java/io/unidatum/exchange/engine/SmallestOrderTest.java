@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_BTC;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_BTC;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 class SmallestOrderTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
         exchange.fund(ALICE, "100", "0");
         exchange.fund(BOB, "100", "0");
-        exchange.deposit(BOB, Exchange.BTC, "1");
+        exchange.deposit(BOB, EngineFixture.BTC, "1");
     }
 
     @Test

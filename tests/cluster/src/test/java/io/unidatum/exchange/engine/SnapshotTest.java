@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a corrupt snapshot is always detected. */
 class SnapshotTest {
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void trade() {
@@ -82,7 +82,7 @@ class SnapshotTest {
     void shouldNotBeCompleteBeforeItsEnd() {
         final List<byte[]> messages = exchange.snapshot();
         final ExchangeStateMachine machine = newMachine();
-        Exchange.restore(machine, messages.subList(0, messages.size() - 1));
+        EngineFixture.restore(machine, messages.subList(0, messages.size() - 1));
         assertThat(machine.isSnapshotComplete()).isFalse();
     }
 
@@ -92,7 +92,7 @@ class SnapshotTest {
         new SnapshotHeaderEncoder()
                 .wrap(new UnsafeBuffer(messages.get(0)), 8)
                 .snapshotVersion(EncodingVersions.LAST_SNAPSHOT + 1);
-        assertThatThrownBy(() -> Exchange.restore(newMachine(), messages))
+        assertThatThrownBy(() -> EngineFixture.restore(newMachine(), messages))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("version " + (EncodingVersions.LAST_SNAPSHOT + 1));
     }
@@ -100,7 +100,7 @@ class SnapshotTest {
     @Test
     void shouldRefuseToRestoreOverAState() {
         final List<byte[]> messages = exchange.snapshot();
-        assertThatThrownBy(() -> Exchange.restore(exchange.machine, messages))
+        assertThatThrownBy(() -> EngineFixture.restore(exchange.machine, messages))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("fresh");
     }
@@ -108,7 +108,7 @@ class SnapshotTest {
     @Test
     void shouldRestoreAnEmptyExchange() {
         final ExchangeStateMachine machine = newMachine();
-        Exchange.restore(machine, Exchange.snapshotOf(newMachine()));
+        EngineFixture.restore(machine, EngineFixture.snapshotOf(newMachine()));
         assertThat(machine.isSnapshotComplete()).isTrue();
         assertThat(machine.isInitialised()).isFalse();
     }
@@ -116,7 +116,7 @@ class SnapshotTest {
     private static boolean isRestorable(final List<byte[]> messages) {
         final ExchangeStateMachine machine = newMachine();
         try {
-            Exchange.restore(machine, messages);
+            EngineFixture.restore(machine, messages);
         } catch (final IllegalStateException e) {
             return false;
         }

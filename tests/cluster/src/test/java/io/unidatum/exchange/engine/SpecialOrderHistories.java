@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -45,24 +45,24 @@ public final class SpecialOrderHistories {
         InstrumentStatus.OPEN
     };
 
-    public final Exchange exchange;
+    public final EngineFixture exchange;
     private final Random random;
     private boolean tradingOnly;
 
-    public SpecialOrderHistories(final Exchange exchange, final long seed) {
+    public SpecialOrderHistories(final EngineFixture exchange, final long seed) {
         this.exchange = exchange;
         random = new Random(seed);
     }
 
     /** An exchange in encoding version 3 with the accounts, a narrow protection band, and maybe a collar. */
-    public static Exchange opened(final boolean collar) {
-        final Exchange exchange = Exchange.opened();
+    public static EngineFixture opened(final boolean collar) {
+        final EngineFixture exchange = EngineFixture.opened();
         exchange.operate(c -> c.setEncodingVersion(3));
         for (int i = 0; i < ACCOUNTS; i++) {
             exchange.fund(FIRST_ACCOUNT + i, "5000", "500000");
         }
         exchange.operate(c -> c.setInstrumentRules(
-                DEC_USD, d("1000000"), 1000, collar ? 1500 : 0, Exchange.SECOND / 50, Exchange.SECOND / 100, ""));
+                DEC_USD, d("1000000"), 1000, collar ? 1500 : 0, EngineFixture.SECOND / 50, EngineFixture.SECOND / 100, ""));
         return exchange;
     }
 

@@ -81,7 +81,7 @@ class SpecialOrderHistoriesTest {
     void shouldGoOnFromASnapshotAtAnyPointAsIfItHadNeverStopped(final long seed) {
         final SpecialOrderHistories history =
                 new SpecialOrderHistories(SpecialOrderHistories.opened(seed % 2 == 0), seed);
-        final Exchange original = history.exchange;
+        final EngineFixture original = history.exchange;
         final List<List<byte[]>> snapshots = new ArrayList<>();
         final List<Integer> cuts = new ArrayList<>();
         for (int i = 0; i < COMMANDS; i++) {
@@ -96,16 +96,16 @@ class SpecialOrderHistoriesTest {
             final ExchangeStateMachine restored =
                     new ExchangeStateMachine((buffer, offset, length, sequence, count, hash, position) ->
                             journal[0].onFrame(buffer, offset, length, sequence, count, hash, position));
-            Exchange.restore(restored, snapshots.get(i));
+            EngineFixture.restore(restored, snapshots.get(i));
             journal[0] = new RecordedJournal(restored);
             assertThat(restored.isSnapshotComplete()).isTrue();
-            assertThat(Exchange.snapshotOf(restored).toArray(byte[][]::new))
+            assertThat(EngineFixture.snapshotOf(restored).toArray(byte[][]::new))
                     .isDeepEqualTo(snapshots.get(i).toArray(byte[][]::new));
 
-            for (final Exchange.Logged entry : original.log.subList(cuts.get(i), original.log.size())) {
+            for (final EngineFixture.Logged entry : original.log.subList(cuts.get(i), original.log.size())) {
                 final UnsafeBuffer buffer = new UnsafeBuffer(entry.message());
                 final int length = restored.onCommand(entry.time(), entry.key(), buffer, 0, entry.message().length);
-                assertThat(Exchange.response(restored, length)).isEqualTo(entry.response());
+                assertThat(EngineFixture.response(restored, length)).isEqualTo(entry.response());
             }
             assertThat(restored.stateHash()).isEqualTo(original.machine.stateHash());
             assertThat(restored.chainHash()).isEqualTo(original.machine.chainHash());

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 class SpendingLimitTest {
     private static final long KEY = 77;
 
-    private final Market market = new Market();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = new MarketFixture();
+    private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void limitTheKey() {
@@ -48,7 +48,7 @@ class SpendingLimitTest {
     void shouldCountFillsUntilThePeriodEndsAndOpenOrdersBeyondIt() {
         market.sell("3", "100");
         accept(buy("5"));
-        exchange.pass(86_400 * Exchange.SECOND);
+        exchange.pass(86_400 * EngineFixture.SECOND);
 
         refused(buy("3.01"));
         accept(buy("3"));
@@ -63,13 +63,13 @@ class SpendingLimitTest {
         accept(withKey(OrderMessage.market(SELL, "5")));
 
         refused(buy("0.01"));
-        exchange.pass(30 * 86_400 * Exchange.SECOND);
+        exchange.pass(30 * 86_400 * EngineFixture.SECOND);
         refused(withKey(OrderMessage.market(SELL, "0.01")));
     }
 
     @Test
     void shouldRefuseEveryWayToSpendMore() {
-        accept(exchange.operate(c -> c.setWithdrawalRules(Exchange.USD, d("2"), 1, 0, true, "")));
+        accept(exchange.operate(c -> c.setWithdrawalRules(EngineFixture.USD, d("2"), 1, 0, true, "")));
         market.sell("100", "101");
         final long others = exchange.limit(TAKER, SELL, "1", "500").orderId();
         final long own = buy("0.01").orderId();
@@ -82,9 +82,9 @@ class SpendingLimitTest {
         refused(withKey(c -> c.amend(own, "", 0, d("5.01"))));
         refused(withKey(c -> c.amend(others, "", d("1"), 0)));
         refused(withKey(c -> c.batch(OrderMessage.limit(BUY, "5", "100").apply(c))));
-        refused(withKey(c -> c.requestWithdrawal(Exchange.USD, d("498"), d("2"), "ab")));
+        refused(withKey(c -> c.requestWithdrawal(EngineFixture.USD, d("498"), d("2"), "ab")));
         refused(withKey(c -> c.massQuote(
-                Exchange.DEC_USD,
+                EngineFixture.DEC_USD,
                 0,
                 SelfTradePrevention.CANCEL_NEWEST,
                 new Commands.Level(BUY, d("99"), d("3")),
@@ -109,10 +109,10 @@ class SpendingLimitTest {
         market.sell("1", "100");
         final long order = buy("5").orderId();
         final ExchangeStateMachine restored = new ExchangeStateMachine((b, o, l, s, n, h, p) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
 
         accept(exchange.cancel(TAKER, order));
-        final Exchange.Logged cancel = exchange.log.get(exchange.log.size() - 1);
+        final EngineFixture.Logged cancel = exchange.log.get(exchange.log.size() - 1);
         restored.onCommand(cancel.time(), cancel.key(), new UnsafeBuffer(cancel.message()), 0, cancel.message().length);
 
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
@@ -120,7 +120,7 @@ class SpendingLimitTest {
 
     @Test
     void shouldBeDormantBeforeItsVersion() {
-        final Exchange older = Exchange.opened();
+        final EngineFixture older = EngineFixture.opened();
         accept(older.operate(c -> c.setEncodingVersion(6)));
 
         assertThat(older.operate(TAKER, c -> c.setSpendingLimit(KEY, "USD", 1, SpendingPeriod.DAY))

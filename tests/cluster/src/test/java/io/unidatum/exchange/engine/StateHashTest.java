@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -9,7 +9,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import org.junit.jupiter.api.Test;
 
 class StateHashTest {
-    private final Exchange exchange = Exchange.opened();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldHashOnlyTheSummaryOfALargeStateOnceThatIsSwitchedOn() {
@@ -24,7 +24,7 @@ class StateHashTest {
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         assertThat(recordHash()).contains("algorithm=" + StateHashes.SUMMARY);
 
-        exchange.pass(60 * Exchange.SECOND);
+        exchange.pass(60 * EngineFixture.SECOND);
         assertThat(recordHash()).contains("algorithm=" + StateHashes.WHOLE_STATE);
     }
 
@@ -36,7 +36,7 @@ class StateHashTest {
         final EngineUnderTest restored = new EngineUnderTest();
         restored.restore(exchange.snapshot());
         accept(exchange.operate(Commands::recordStateHash));
-        final Exchange.Logged command = exchange.log.get(exchange.log.size() - 1);
+        final EngineFixture.Logged command = exchange.log.get(exchange.log.size() - 1);
         restored.apply(new StepWriter.Input(command.time(), command.key(), 0, command.message(), false));
         assertThat(restored.machine.chainHash()).isEqualTo(exchange.machine.chainHash());
         return restored.tape.take().toString();

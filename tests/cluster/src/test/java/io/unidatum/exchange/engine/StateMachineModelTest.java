@@ -42,8 +42,8 @@ class StateMachineModelTest {
     @Test
     void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn() {
         Property.tries(10).check(inputs -> {
-            final List<Step> before = inputs.draw("before", histories());
-            final List<Step> after = inputs.draw("after", histories());
+            final List<RandomStep> before = inputs.draw("before", histories());
+            final List<RandomStep> after = inputs.draw("after", histories());
 
             final ModelledExchange exchange = new ModelledExchange(7);
             before.forEach(exchange::step);
@@ -55,9 +55,9 @@ class StateMachineModelTest {
     @Test
     void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater() {
         Property.tries(10).check(inputs -> {
-            final List<Step> before = inputs.draw("before", histories());
-            final List<Step> between = inputs.draw("between", histories());
-            final List<Step> after = inputs.draw("after", histories());
+            final List<RandomStep> before = inputs.draw("before", histories());
+            final List<RandomStep> between = inputs.draw("between", histories());
+            final List<RandomStep> after = inputs.draw("after", histories());
 
             final ModelledExchange exchange = new ModelledExchange(1);
             before.forEach(exchange::step);
@@ -129,7 +129,7 @@ class StateMachineModelTest {
             restored.machine.state().purges.sliceSize = sliceSize;
             restored.restore(exchange.engine.snapshot());
             final int restoredAt = exchange.log.size();
-            for (final Step step : inputs.draw("after", Histories.upTo(100))) {
+            for (final RandomStep step : inputs.draw("after", Histories.upTo(100))) {
                 exchange.fireTimer();
                 exchange.step(step);
             }
@@ -143,17 +143,17 @@ class StateMachineModelTest {
     void shouldCountOpenWithdrawalsAsTheModelDoes() {
         final ModelledExchange exchange = new ModelledExchange();
         for (int i = 0; i < 20; i++) {
-            exchange.step(new Step(Step.Kind.WITHDRAW, 0, 1, true, i, 0, 1, 0));
+            exchange.step(new RandomStep(RandomStep.Kind.WITHDRAW, 0, 1, true, i, 0, 1, 0));
         }
         assertThat(exchange.seen)
                 .containsEntry("WithdrawalRequested", 16L)
                 .containsEntry("answer TOO_MANY_WITHDRAWALS", 4L);
-        exchange.step(new Step(Step.Kind.END_WITHDRAWAL, 0, 1, true, 3, 0, 0, 0));
-        exchange.step(new Step(Step.Kind.WITHDRAW, 0, 1, true, 0, 0, 1, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.END_WITHDRAWAL, 0, 1, true, 3, 0, 0, 0));
+        exchange.step(new RandomStep(RandomStep.Kind.WITHDRAW, 0, 1, true, 0, 0, 1, 0));
         assertThat(exchange.seen).containsEntry("WithdrawalRequested", 17L);
     }
 
-    private static Generator<List<Step>> histories() {
+    private static Generator<List<RandomStep>> histories() {
         return Histories.upTo(300);
     }
 }

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.Step.Kind;
+import io.unidatum.exchange.engine.RandomStep.Kind;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashSet;
@@ -74,7 +74,7 @@ class StopLossHistoryTest {
         for (int done = 0; done < LENGTH; done += STEPS_PER_SNAPSHOT) {
             final EngineUnderTest restored = new EngineUnderTest();
             restored.restore(exchange.engine.snapshot());
-            for (final Step step : Steps.random(random, STEPS_PER_SNAPSHOT)) {
+            for (final RandomStep step : Steps.random(random, STEPS_PER_SNAPSHOT)) {
                 exchange.step(random.nextInt(3) == 0 ? step : aboutExits(step, random));
                 restored.apply(exchange.log.get(exchange.log.size() - 1));
             }
@@ -82,10 +82,10 @@ class StopLossHistoryTest {
         }
     }
 
-    private static Step aboutExits(final Step step, final Random random) {
+    private static RandomStep aboutExits(final RandomStep step, final Random random) {
         final Kind kind = FREQUENT.get(random.nextInt(FREQUENT.size()));
         // When c % 4 is 2, an amendment leaves the quantity unchanged, which is required for a linked exit order.
         final int c = kind == Kind.AMEND || kind == Kind.AMEND_STOP ? step.c() / 4 * 4 + 2 : step.c();
-        return new Step(kind, step.account(), 1, step.buy(), step.a(), step.b(), c, step.d());
+        return new RandomStep(kind, step.account(), 1, step.buy(), step.a(), step.b(), c, step.d());
     }
 }

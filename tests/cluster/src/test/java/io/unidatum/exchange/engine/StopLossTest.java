@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderFlag.PERSISTENT;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StopLossTest {
     private static final long TRADER = 1003;
 
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
     private final ExchangeState state = exchange.machine.state();
     private long entryId;
     private long stopId;
@@ -50,7 +50,7 @@ class StopLossTest {
     @AfterEach
     void checkSnapshot() {
         final ExchangeStateMachine restored = new ExchangeStateMachine((b, o, l, s, n, h, p) -> {});
-        Exchange.restore(restored, exchange.snapshot());
+        EngineFixture.restore(restored, exchange.snapshot());
         Invariants.check(restored.state(), "restored");
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
     }
@@ -176,7 +176,7 @@ class StopLossTest {
     @ValueSource(longs = {0, SECOND})
     void shouldSellInTheAuctionAfterASingleHaltByTheCollar(final long auctionNs) {
         market.rules(50_000, SECOND, auctionNs);
-        exchange.deposit(TRADER, Exchange.DEC, "5");
+        exchange.deposit(TRADER, EngineFixture.DEC, "5");
         accept(exchange.trade(TRADER, stop(SELL, "5", "96")));
         bracket(stop(SELL, "0", "96"));
         bracket(stopLimit(SELL, "0", "96", "90"));
@@ -209,7 +209,7 @@ class StopLossTest {
     @Test
     void shouldSellAtTheQuoteOfAProtectedMakerWhoReturns() {
         bracket(stopLoss());
-        accept(exchange.trade(TAKER, c -> c.setMakerProtection(Exchange.DEC_USD, d("1"), SECOND, SECOND)));
+        accept(exchange.trade(TAKER, c -> c.setMakerProtection(EngineFixture.DEC_USD, d("1"), SECOND, SECOND)));
         accept(exchange.trade(TAKER, limit(BUY, "1", "95").postOnly()));
         accept(exchange.trade(TAKER, limit(BUY, "100", "94.9").postOnly()));
         market.sell("1", "95");
@@ -253,7 +253,7 @@ class StopLossTest {
     @Test
     void shouldOutliveItsConnectionOnlyIfAskedTo() {
         exchange.commands.connectionId = 7;
-        accept(exchange.trade(Market.MAKER, c -> c.setConnection(1, 0, ConnectionState.OPEN)));
+        accept(exchange.trade(MarketFixture.MAKER, c -> c.setConnection(1, 0, ConnectionState.OPEN)));
         accept(exchange.trade(TRADER, c -> c.setConnection(1, 0, ConnectionState.OPEN)));
         bracket(stopLoss());
         final long ordinary = stopId;
@@ -351,7 +351,7 @@ class StopLossTest {
 
     private String unsold() {
         final Account trader = state.accounts.get(TRADER);
-        final Asset asset = state.assets.get(Exchange.DEC);
+        final Asset asset = state.assets.get(EngineFixture.DEC);
         return Decimal8.format(trader.available(asset) + trader.held(asset));
     }
 }

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.engine.OrderMessage.stopLimit;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the triggering, priority and execution of stop and take-profit orders. */
 class StopOrderTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @AfterEach
     void shouldHoldWhatOrdersNeed() {
@@ -71,7 +71,7 @@ class StopOrderTest {
                                 d("2"),
                                 available,
                                 d("231.462"),
-                                Exchange.DEC_USD,
+                                EngineFixture.DEC_USD,
                                 1000,
                                 2000,
                                 BUY,
@@ -92,7 +92,7 @@ class StopOrderTest {
                         d("115.5"),
                         available - d("105.21"),
                         d("231.462"),
-                        Exchange.DEC_USD,
+                        EngineFixture.DEC_USD,
                         BUY));
         assertThat(taker.sequence).isEqualTo(11);
     }
@@ -348,7 +348,7 @@ class StopOrderTest {
                         d("3"),
                         available,
                         d("363.726") + d("212.424"),
-                        Exchange.DEC_USD,
+                        EngineFixture.DEC_USD,
                         BUY,
                         false));
         assertThat(amend(TAKER, 3, "111", "0", "0").reason()).isEqualTo(RejectReason.INVALID_PRICE);
@@ -374,7 +374,7 @@ class StopOrderTest {
     void shouldCancelAWaitingOrderWithItsWholeHold() {
         market.lastPrice("100");
         final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset usd = market.exchange.machine.state().assets.get(Exchange.USD);
+        final Asset usd = market.exchange.machine.state().assets.get(EngineFixture.USD);
         final long before = taker.available(usd);
         accept(send(TAKER, stop(BUY, "2", "105").id("mine")));
         assertThat(send(TAKER, limit(BUY, "2", "90").id("mine")).reason())

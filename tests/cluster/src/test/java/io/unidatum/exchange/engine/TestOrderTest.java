@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
  * predicted result with its actual outcome.
  */
 class TestOrderTest {
-    private final Market market = Market.newest();
-    private final Exchange exchange = market.exchange;
+    private final MarketFixture market = MarketFixture.newest();
+    private final EngineFixture exchange = market.exchange;
 
     @Test
     void shouldNotRevealHiddenQuantityThroughAnOrderByAmount() {
@@ -72,6 +72,6 @@ class TestOrderTest {
     }
 
     private void send(final byte[] message) {
-        exchange.machine.onCommand(exchange.now, Exchange.GATEWAY, new UnsafeBuffer(message), 0, message.length);
+        exchange.machine.onCommand(exchange.now, EngineFixture.GATEWAY, new UnsafeBuffer(message), 0, message.length);
     }
 }

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.market;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests FOK, GTD and day orders, and the valid combinations of order type and time in force. */
 class TimeInForceTest {
     private static final long DAY = 86_400 * SECOND;
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @AfterEach
     void shouldHoldWhatOrdersNeed() {
@@ -149,7 +149,7 @@ class TimeInForceTest {
 
     @Test
     void shouldKnowNothingOfAllThisBeforeItIsSwitchedOn() {
-        final Exchange before = Exchange.opened();
+        final EngineFixture before = EngineFixture.opened();
         before.fund(MAKER, "100", "100");
         for (final OrderMessage message : new OrderMessage[] {
             stop(SELL, "1", "90"),

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
-import static io.unidatum.exchange.engine.Market.TAKER;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.OrderMessage.trailing;
 import static io.unidatum.exchange.engine.OrderMessage.trailingBy;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests trailing stops, whose trigger follows favourable moves of the last price. */
 class TrailingStopTest {
-    private final Market market = new Market();
+    private final MarketFixture market = new MarketFixture();
 
     @AfterEach
     void shouldHoldWhatOrdersNeed() {

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
-import static io.unidatum.exchange.engine.Market.MAKER;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
+import static io.unidatum.exchange.engine.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.OrderMessage.limit;
 import static io.unidatum.exchange.engine.OrderMessage.stop;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a self-trade prevention mode of 0, which most generated codecs send if the field was not set. */
 class UnsetPreventionTest {
-    private final Market market = Market.newest();
+    private final MarketFixture market = MarketFixture.newest();
 
     @Test
     void shouldMeanTheDefaultOfEachOrder() {
@@ -48,7 +48,7 @@ class UnsetPreventionTest {
 
     @Test
     void shouldBeRejectedInOlderEncodings() {
-        final Market older = new Market();
+        final MarketFixture older = new MarketFixture();
 
         older.assertRejected(
                 RejectReason.UNKNOWN_ENUM_VALUE,
@@ -71,7 +71,7 @@ class UnsetPreventionTest {
         return commands.message();
     }
 
-    private static Response send(final Market target, final Function<Commands, byte[]> command, final int fieldOffset) {
+    private static Response send(final MarketFixture target, final Function<Commands, byte[]> command, final int fieldOffset) {
         return target.exchange.trade(MAKER, command.andThen(message -> {
             message[MessageHeaderEncoder.ENCODED_LENGTH + fieldOffset] = 0;
             return message;

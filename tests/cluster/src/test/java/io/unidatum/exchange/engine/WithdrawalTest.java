@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.BTC;
-import static io.unidatum.exchange.engine.Exchange.DEC;
-import static io.unidatum.exchange.engine.Exchange.GATEWAY;
-import static io.unidatum.exchange.engine.Exchange.OPERATOR;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.BTC;
+import static io.unidatum.exchange.engine.EngineFixture.DEC;
+import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 
 class WithdrawalTest {
     private static final String ADDRESS = "DEC00112233445566778899aabbccddeeff00112233";
-    private static final long DAY = 86_400 * Exchange.SECOND;
+    private static final long DAY = 86_400 * EngineFixture.SECOND;
 
-    private final Exchange exchange = Exchange.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.openedWithEverything();
 
     @BeforeEach
     void fund() {
@@ -219,7 +219,7 @@ class WithdrawalTest {
 
     @Test
     void shouldLeaveNoTraceBeforeEncodingVersion3() {
-        final Exchange older = Exchange.opened();
+        final EngineFixture older = EngineFixture.opened();
         older.fund(1001, "100", "1000");
         accept(older.operate(c -> c.setEncodingVersion(2)));
         final long hash = older.machine.stateHash();
@@ -252,7 +252,7 @@ class WithdrawalTest {
         assertThat(request(1001, "31").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         accept(request(1001, "30"));
         accept(end(1002, 2, WithdrawalState.FAILED, "0", 0));
-        for (final Exchange.Logged each : exchange.log.subList(cut, exchange.log.size())) {
+        for (final EngineFixture.Logged each : exchange.log.subList(cut, exchange.log.size())) {
             restored.apply(new StepWriter.Input(each.time(), each.key(), -1, each.message(), false));
         }
         assertThat(restored.machine.stateHash()).isEqualTo(exchange.machine.stateHash());
@@ -268,7 +268,7 @@ class WithdrawalTest {
                 .header()
                 .requestIdLow(1L << 50)
                 .account(1001)
-                .validUntil(exchange.now + Exchange.SECOND);
+                .validUntil(exchange.now + EngineFixture.SECOND);
         assertThat(exchange.send(GATEWAY, end).reason()).isEqualTo(RejectReason.NOT_AUTHORISED);
         accept(exchange.send(OPERATOR, end));
     }

@@ -184,7 +184,7 @@ public final class Invariants {
             before = order;
             count++;
         }
-        assertThat(account.lastOrder).as(context).isEqualTo(before == null ? AccountOrders.END : before.number);
+        assertThat(account.lastOrder).as(context).isEqualTo(before == null ? AccountOrderLists.END : before.number);
         assertThat(count).as(context).isEqualTo(account.openOrders);
         for (final Instrument instrument : state.instruments.sorted()) {
             final AccountPosition position = state.positions.get(account, instrument);

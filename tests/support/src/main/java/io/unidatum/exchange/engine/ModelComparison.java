@@ -24,7 +24,7 @@ public final class ModelComparison {
      * @return whether engine and model agreed. If not, {@link #disagreement} describes the difference.
      */
     public boolean compare(final long seed, final int length) {
-        final List<Step> steps = Steps.random(new Random(seed), length);
+        final List<RandomStep> steps = Steps.random(new Random(seed), length);
         final ModelledExchange exchange = new ModelledExchange();
         final int agreed = agreed(exchange, steps);
         exchange.seen.forEach((what, times) -> seen.merge(what, times, Long::sum));
@@ -58,9 +58,9 @@ public final class ModelComparison {
     }
 
     /** Returns the number of steps before the first disagreement. */
-    private static int agreed(final ModelledExchange exchange, final List<Step> steps) {
+    private static int agreed(final ModelledExchange exchange, final List<RandomStep> steps) {
         int agreed = 0;
-        for (final Step step : steps) {
+        for (final RandomStep step : steps) {
             try {
                 exchange.step(step);
             } catch (final AssertionError | RuntimeException e) {
@@ -71,7 +71,7 @@ public final class ModelComparison {
         return agreed;
     }
 
-    private static String problem(final List<Step> steps) {
+    private static String problem(final List<RandomStep> steps) {
         final ModelledExchange exchange = new ModelledExchange();
         try {
             steps.forEach(exchange::step);
@@ -87,16 +87,16 @@ public final class ModelComparison {
         return "it went away";
     }
 
-    private static boolean fails(final List<Step> steps) {
+    private static boolean fails(final List<RandomStep> steps) {
         return agreed(new ModelledExchange(), steps) < steps.size();
     }
 
     /** Shrinks a failing history by removing steps, in large chunks first, and then reducing their values. */
-    private static List<Step> smallest(final List<Step> failing) {
-        List<Step> steps = new ArrayList<>(failing);
+    private static List<RandomStep> smallest(final List<RandomStep> failing) {
+        List<RandomStep> steps = new ArrayList<>(failing);
         for (int part = Math.max(1, steps.size() / 2); part >= 1; part /= 2) {
             for (int from = steps.size() - part; from >= 0; from -= part) {
-                final List<Step> fewer = new ArrayList<>(steps);
+                final List<RandomStep> fewer = new ArrayList<>(steps);
                 fewer.subList(from, Math.min(from + part, fewer.size())).clear();
                 if (fails(fewer)) {
                     steps = fewer;
@@ -106,7 +106,7 @@ public final class ModelComparison {
         }
         for (int i = 0; i < steps.size(); i++) {
             for (int way = 0; way < 5; way++) {
-                final List<Step> changed = new ArrayList<>(steps);
+                final List<RandomStep> changed = new ArrayList<>(steps);
                 changed.set(i, simpler(steps.get(i)).get(way));
                 if (fails(changed)) {
                     steps = changed;
@@ -116,12 +116,12 @@ public final class ModelComparison {
         return steps;
     }
 
-    private static List<Step> simpler(final Step s) {
+    private static List<RandomStep> simpler(final RandomStep s) {
         return List.of(
-                new Step(s.kind(), s.account(), 1, s.buy(), s.a(), s.b(), s.c(), s.d()),
-                new Step(s.kind(), s.account(), s.instrument(), s.buy(), 0, s.b(), s.c(), s.d()),
-                new Step(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), 0, s.c(), s.d()),
-                new Step(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), s.b(), 0, s.d()),
-                new Step(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), s.b(), s.c(), 0));
+                new RandomStep(s.kind(), s.account(), 1, s.buy(), s.a(), s.b(), s.c(), s.d()),
+                new RandomStep(s.kind(), s.account(), s.instrument(), s.buy(), 0, s.b(), s.c(), s.d()),
+                new RandomStep(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), 0, s.c(), s.d()),
+                new RandomStep(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), s.b(), 0, s.d()),
+                new RandomStep(s.kind(), s.account(), s.instrument(), s.buy(), s.a(), s.b(), s.c(), 0));
     }
 }

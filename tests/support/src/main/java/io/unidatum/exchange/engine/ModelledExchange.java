@@ -44,27 +44,27 @@ public final class ModelledExchange {
 
     /** Sets up an exchange with the features of the given encoding version. */
     public ModelledExchange(final int encodingVersion) {
-        final Exchange sample = Exchange.opened();
+        final EngineFixture sample = EngineFixture.opened();
         for (long account = StepWriter.FIRST_ACCOUNT; account < StepWriter.FIRST_ACCOUNT + 5; account++) {
             sample.fund(account, "300", "25000");
-            sample.deposit(account, Exchange.BTC, "0.5");
+            sample.deposit(account, EngineFixture.BTC, "0.5");
             final long key = account;
-            Exchange.accept(sample.operate(account, c -> c.setApiKey(key, 1, true)));
+            EngineFixture.accept(sample.operate(account, c -> c.setApiKey(key, 1, true)));
         }
         if (encodingVersion > 1) {
-            Exchange.accept(sample.operate(c -> c.setEncodingVersion(encodingVersion)));
+            EngineFixture.accept(sample.operate(c -> c.setEncodingVersion(encodingVersion)));
             journalInvariants.state.countPositions();
         }
         if (encodingVersion > 2) {
-            for (final int asset : new int[] {Exchange.DEC, Exchange.USD}) {
-                Exchange.accept(sample.operate(c -> c.setWithdrawalRules(asset, 10_000_000L, 1, 0, true, "")));
+            for (final int asset : new int[] {EngineFixture.DEC, EngineFixture.USD}) {
+                EngineFixture.accept(sample.operate(c -> c.setWithdrawalRules(asset, 10_000_000L, 1, 0, true, "")));
             }
-            Exchange.accept(sample.operate(c -> c.setPrincipal(Exchange.NODE, Role.NODE, true)));
+            EngineFixture.accept(sample.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
         }
         if (encodingVersion >= EncodingVersions.FIRMS) {
             foundFirm(sample);
         }
-        for (final Exchange.Logged entry : sample.log) {
+        for (final EngineFixture.Logged entry : sample.log) {
             apply(new StepWriter.Input(entry.time(), entry.key(), 0, entry.message(), false));
         }
         setUp = log.size();
@@ -72,15 +72,15 @@ public final class ModelledExchange {
     }
 
     /** Gives the first account a funded sub-account, and adds a rebate tier with a low volume threshold. */
-    private static void foundFirm(final Exchange sample) {
+    private static void foundFirm(final EngineFixture sample) {
         final long sub = sample.trade(StepWriter.FIRST_ACCOUNT, c -> c.setSubAccount(0, "desk"))
                 .orderId();
-        sample.deposit(sub, Exchange.DEC, "300");
-        sample.deposit(sub, Exchange.USD, "25000");
-        sample.deposit(sub, Exchange.BTC, "0.5");
-        Exchange.accept(sample.operate(sub, c -> c.setApiKey(sub, 1, true)));
-        Exchange.accept(sample.operate(c -> c.setFeeTier(1, -1_700, 1_500)));
-        Exchange.accept(sample.operate(c -> c.setVolumeTier(1, Exchange.USD, 2_000_000_000L)));
+        sample.deposit(sub, EngineFixture.DEC, "300");
+        sample.deposit(sub, EngineFixture.USD, "25000");
+        sample.deposit(sub, EngineFixture.BTC, "0.5");
+        EngineFixture.accept(sample.operate(sub, c -> c.setApiKey(sub, 1, true)));
+        EngineFixture.accept(sample.operate(c -> c.setFeeTier(1, -1_700, 1_500)));
+        EngineFixture.accept(sample.operate(c -> c.setVolumeTier(1, EngineFixture.USD, 2_000_000_000L)));
     }
 
     /** Switches an encoding version on. */
@@ -105,23 +105,23 @@ public final class ModelledExchange {
     public void operate(final Function<Commands, byte[]> command) {
         final Commands commands = new Commands();
         commands.requestId = (1L << 40) + log.size();
-        commands.validUntil = writer.now() + Exchange.SECOND;
+        commands.validUntil = writer.now() + EngineFixture.SECOND;
         final byte[] message = command.apply(commands);
-        apply(new StepWriter.Input(writer.now(), Exchange.OPERATOR, 0, message, false));
+        apply(new StepWriter.Input(writer.now(), EngineFixture.OPERATOR, 0, message, false));
     }
 
     /** Applies one step to the engine and the model, and compares the results. */
-    public void step(final Step step) {
+    public void step(final RandomStep step) {
         apply(writer.toInput(step));
     }
 
     /** The command that a step would send now. */
-    public byte[] message(final Step step) {
+    public byte[] message(final RandomStep step) {
         return writer.message(step);
     }
 
     /** Sends a raw message with the key that the step would use, and returns the common response. */
-    public byte[] send(final Step step, final byte[] message) {
+    public byte[] send(final RandomStep step, final byte[] message) {
         apply(writer.toInput(step, message));
         return responses.get(responses.size() - 1);
     }

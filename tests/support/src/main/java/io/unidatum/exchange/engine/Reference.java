@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.engine.Step.Kind;
+import io.unidatum.exchange.engine.RandomStep.Kind;
 import io.unidatum.exchange.engine.model.ModelEvent;
 import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.engine.model.ModelMessage;
@@ -60,9 +60,9 @@ public final class Reference {
 
     /** A random command of a gateway, an adapter or an operator. */
     public Request draw(final Random random, final long now) {
-        final Step step = Steps.random(random, 1).get(0);
+        final RandomStep step = Steps.random(random, 1).get(0);
         final PrincipalKey key = new StepAdministration(writer).keyOf(step);
-        if (NO_COMMANDS.contains(step.kind()) || key == Exchange.NODE) {
+        if (NO_COMMANDS.contains(step.kind()) || key == EngineFixture.NODE) {
             return draw(random, now);
         }
         writer.now(Math.max(now, engine.machine.time()));

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.engine.Step.Kind;
+import io.unidatum.exchange.engine.RandomStep.Kind;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
@@ -35,19 +35,19 @@ final class StepAdministration {
         this.writer = writer;
     }
 
-    PrincipalKey keyOf(final Step step) {
+    PrincipalKey keyOf(final RandomStep step) {
         return switch (step.kind()) {
-            case STATUS, AUCTION, RULES, SPENDING, FEES -> Exchange.OPERATOR;
-            case LIMITS -> step.a() % 5 == 4 != (step.account() == 4) ? Exchange.GATEWAY : Exchange.OPERATOR;
+            case STATUS, AUCTION, RULES, SPENDING, FEES -> EngineFixture.OPERATOR;
+            case LIMITS -> step.a() % 5 == 4 != (step.account() == 4) ? EngineFixture.GATEWAY : EngineFixture.OPERATOR;
             case RETENTION -> StepRetention.keyOf(step);
-            case ADMIN -> step.a() % 7 < 2 ? Exchange.ADAPTER : Exchange.OPERATOR;
-            case MASS_CANCEL, KILL_SWITCH -> step.d() % 3 == 2 ? Exchange.OPERATOR : Exchange.GATEWAY;
+            case ADMIN -> step.a() % 7 < 2 ? EngineFixture.ADAPTER : EngineFixture.OPERATOR;
+            case MASS_CANCEL, KILL_SWITCH -> step.d() % 3 == 2 ? EngineFixture.OPERATOR : EngineFixture.GATEWAY;
             case WITHDRAWAL_RULES, WITHDRAW, END_WITHDRAWAL -> StepWithdrawals.keyOf(step);
-            default -> Exchange.GATEWAY;
+            default -> EngineFixture.GATEWAY;
         };
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.kind()) {
             case STATUS, AUCTION -> status(step);
             case RULES -> rules(step);
@@ -57,7 +57,7 @@ final class StepAdministration {
         };
     }
 
-    private byte[] status(final Step step) {
+    private byte[] status(final RandomStep step) {
         final SetInstrumentStatusEncoder e =
                 new SetInstrumentStatusEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -69,25 +69,25 @@ final class StepAdministration {
         e.instrumentId(step.b() % 8 == 7 ? 0 : step.instrument())
                 .status(status)
                 .reason("test")
-                .durationNs(timed ? (1L + step.d() % 20) * Exchange.SECOND / 2 : 0);
+                .durationNs(timed ? (1L + step.d() % 20) * EngineFixture.SECOND / 2 : 0);
         return writer.message(e);
     }
 
-    private byte[] rules(final Step step) {
+    private byte[] rules(final RandomStep step) {
         final SetInstrumentRulesEncoder e =
                 new SetInstrumentRulesEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
         e.instrumentId(step.instrument())
                 .maxOrderQuantity(StepOrders.lotOf(step.instrument()) * (step.a() % 12 == 11 ? 0 : 500 + step.a()))
-                .haltDurationNs(step.b() % 4 * Exchange.SECOND)
-                .auctionDurationNs(step.c() % 3 * Exchange.SECOND)
+                .haltDurationNs(step.b() % 4 * EngineFixture.SECOND)
+                .auctionDurationNs(step.c() % 3 * EngineFixture.SECOND)
                 .protectionBand(step.d() % 30 == 29 ? 0 : 100 + step.d() * 3)
                 .collar(step.c() % 3 == 0 ? 0 : step.c() * 4)
                 .reason("rules");
         return writer.message(e);
     }
 
-    private byte[] limits(final Step step) {
+    private byte[] limits(final RandomStep step) {
         final SetAccountLimitsEncoder e =
                 new SetAccountLimitsEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
@@ -100,7 +100,7 @@ final class StepAdministration {
         return writer.message(e);
     }
 
-    private byte[] spending(final Step step) {
+    private byte[] spending(final RandomStep step) {
         final SetSpendingLimitEncoder e =
                 new SetSpendingLimitEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
@@ -116,7 +116,7 @@ final class StepAdministration {
         return writer.message(e);
     }
 
-    private byte[] admin(final Step step) {
+    private byte[] admin(final RandomStep step) {
         final long edge = StepOrders.EDGES.get(step.c() % StepOrders.EDGES.size());
         return switch (step.a() % 7) {
             case 0 -> deposit(step, 1_000_000_000L * step.b(), 5000 + step.c());
@@ -128,7 +128,7 @@ final class StepAdministration {
         };
     }
 
-    private byte[] deposit(final Step step, final long amount, final long id) {
+    private byte[] deposit(final RandomStep step, final long amount, final long id) {
         final DepositEncoder e = new DepositEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         e.assetId(1 + step.b() % 3).amount(amount);
@@ -137,7 +137,7 @@ final class StepAdministration {
         return writer.message(e);
     }
 
-    private byte[] adjust(final Step step, final long amount) {
+    private byte[] adjust(final RandomStep step, final long amount) {
         final AdjustBalanceEncoder e =
                 new AdjustBalanceEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
@@ -145,7 +145,7 @@ final class StepAdministration {
         return writer.message(e);
     }
 
-    private byte[] account(final Step step) {
+    private byte[] account(final RandomStep step) {
         final SetAccountEncoder e = new SetAccountEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         e.status(step.c() % 8 == 7 ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
@@ -156,7 +156,7 @@ final class StepAdministration {
         return writer.message(e);
     }
 
-    private byte[] feeTier(final Step step) {
+    private byte[] feeTier(final RandomStep step) {
         final SetFeeTierEncoder e = new SetFeeTierEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
         e.feeTier((short) (step.c() % 3))

@@ -17,7 +17,7 @@ final class StepFirms {
         this.writer = writer;
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.kind()) {
             case SUB_ACCOUNT -> subAccount(step);
             case TRANSFER -> transfer(step);
@@ -26,7 +26,7 @@ final class StepFirms {
         };
     }
 
-    private byte[] subAccount(final Step step) {
+    private byte[] subAccount(final RandomStep step) {
         final SetSubAccountEncoder e =
                 new SetSubAccountEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, master(step));
@@ -35,7 +35,7 @@ final class StepFirms {
         return writer.message(e);
     }
 
-    private byte[] transfer(final Step step) {
+    private byte[] transfer(final RandomStep step) {
         final TransferEncoder e = new TransferEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, master(step));
         e.fromAccount(member(step.a()))
@@ -45,28 +45,28 @@ final class StepFirms {
         return writer.message(e);
     }
 
-    private byte[] protection(final Step step) {
+    private byte[] protection(final RandomStep step) {
         final SetMakerProtectionEncoder e =
                 new SetMakerProtectionEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         e.instrumentId(step.instrument())
                 .quantity(step.a() % 20 == 19 ? edge(step) : StepOrders.lotOf(step.instrument()) * (step.a() % 30))
                 .windowNs(step.b() % 20 == 19 ? edge(step) : 10_000_001L * step.b())
-                .freezeNs(step.c() % 20 == 19 ? edge(step) : step.c() % 4 * Exchange.SECOND);
+                .freezeNs(step.c() % 20 == 19 ? edge(step) : step.c() % 4 * EngineFixture.SECOND);
         return writer.message(e);
     }
 
-    private byte[] volumeTier(final Step step) {
+    private byte[] volumeTier(final RandomStep step) {
         final SetVolumeTierEncoder e =
                 new SetVolumeTierEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
         e.feeTier((short) (step.b() % 3))
-                .assetId(step.c() % 3 == 0 ? step.c() % 4 : Exchange.USD)
+                .assetId(step.c() % 3 == 0 ? step.c() % 4 : EngineFixture.USD)
                 .minVolume(step.a() % 10 == 9 ? edge(step) : step.a() % 5 * 2_000_000_000L);
         return writer.message(e);
     }
 
-    private byte[] marketFees(final Step step) {
+    private byte[] marketFees(final RandomStep step) {
         final SetMarketFeesEncoder e =
                 new SetMarketFeesEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -82,7 +82,7 @@ final class StepFirms {
     }
 
     /** Picks a master account, usually the first one, which has a sub-account from the start. */
-    private long master(final Step step) {
+    private long master(final RandomStep step) {
         return step.d() % 4 == 3 ? writer.account(step) : StepWriter.FIRST_ACCOUNT;
     }
 
@@ -90,7 +90,7 @@ final class StepFirms {
         return number % 2 == 0 ? StepWriter.FIRST_ACCOUNT : ReservedAccounts.FIRST_SUB_ACCOUNT + number % 7 / 6;
     }
 
-    private static long edge(final Step step) {
+    private static long edge(final RandomStep step) {
         return StepOrders.EDGES.get(step.d() % StepOrders.EDGES.size());
     }
 }

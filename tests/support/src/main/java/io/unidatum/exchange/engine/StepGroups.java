@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Sends a gateway's commands in groups, with numbers that are usually next, but sometimes repeat or skip. */
 final class StepGroups {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final Step.Kind[] COMPANIONS = {Step.Kind.LIMIT, Step.Kind.CANCEL, Step.Kind.IOC, Step.Kind.AMEND};
+    private static final RandomStep.Kind[] COMPANIONS = {RandomStep.Kind.LIMIT, RandomStep.Kind.CANCEL, RandomStep.Kind.IOC, RandomStep.Kind.AMEND};
 
     private final CommandGroupWriter group = new CommandGroupWriter();
     private final StepWriter writer;
@@ -24,7 +24,7 @@ final class StepGroups {
     }
 
     /** Returns a group that begins with a step's command, or the command that opens the gateway's sender. */
-    byte[] around(final Step step, final byte[] message) {
+    byte[] around(final RandomStep step, final byte[] message) {
         final OpenSender gateway = writer.model.newestSender(0, 0);
         if (gateway == null || step.b() % 97 == 96) {
             return openSender(step, 0, 0);
@@ -43,7 +43,7 @@ final class StepGroups {
         return bytes;
     }
 
-    private void add(final Step step, final byte[] command, final CommandIdentity identity) {
+    private void add(final RandomStep step, final byte[] command, final CommandIdentity identity) {
         final UnsafeBuffer buffer = new UnsafeBuffer(command);
         if (identity != CommandIdentity.CLIENT_NUMBER) {
             group.add(buffer, 0, command.length, identity);
@@ -77,7 +77,7 @@ final class StepGroups {
         return Math.max(1, sender.highestNumber() + distance);
     }
 
-    private byte[] openSender(final Step step, final long account, final long actor) {
+    private byte[] openSender(final RandomStep step, final long account, final long actor) {
         final OpenSenderEncoder encoder =
                 new OpenSenderEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(encoder.header(), step, account);

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.engine.Step.Kind;
+import io.unidatum.exchange.engine.RandomStep.Kind;
 import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
@@ -22,7 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes order steps for the instruments of {@link Exchange}. */
+/** Encodes order steps for the instruments of {@link EngineFixture}. */
 final class StepOrders {
     /** Invalid, very large and boundary values. */
     static final List<Long> EDGES = List.of(
@@ -46,7 +46,7 @@ final class StepOrders {
         this.writer = writer;
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.kind()) {
             case AMEND, AMEND_SMALLER, AMEND_STOP -> amend(step);
             case OCO -> oco(step);
@@ -55,7 +55,7 @@ final class StepOrders {
         };
     }
 
-    private byte[] newOrder(final Step step) {
+    private byte[] newOrder(final RandomStep step) {
         final NewOrderEncoder e = new NewOrderEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         e.instrumentId(step.instrument())
@@ -104,12 +104,12 @@ final class StepOrders {
      * Whether a step sets exit options. Older encoding versions reject them, so they are rarely set under those
      * versions.
      */
-    private boolean usesExitOptions(final Step step) {
+    private boolean usesExitOptions(final RandomStep step) {
         return writer.model.encodingVersion() >= EncodingVersions.LASTING_STOPS || step.b() % 31 == 30;
     }
 
     /** Encodes an OCO pair, or an entry with exits around its price. Some combinations are deliberately invalid. */
-    private byte[] list(final Step step) {
+    private byte[] list(final RandomStep step) {
         final Kind[] entries = {
             Kind.LIMIT,
             Kind.LIMIT,
@@ -163,7 +163,7 @@ final class StepOrders {
         return Arrays.copyOf(writer.buffer.byteArray(), e.limit());
     }
 
-    private byte[] leg(final Step step, final ListType type, final Kind kind, final int gain) {
+    private byte[] leg(final RandomStep step, final ListType type, final Kind kind, final int gain) {
         final byte[] message = newOrder(step.with(kind, 0));
         final NewOrderEncoder e =
                 new NewOrderEncoder().wrap(new UnsafeBuffer(message), MessageHeaderEncoder.ENCODED_LENGTH);
@@ -184,7 +184,7 @@ final class StepOrders {
         return message;
     }
 
-    private void kind(final NewOrderEncoder e, final Step step) {
+    private void kind(final NewOrderEncoder e, final RandomStep step) {
         switch (step.kind()) {
             case IOC -> e.timeInForce(TimeInForce.IOC);
             case FOK -> e.timeInForce(TimeInForce.FOK);
@@ -204,7 +204,7 @@ final class StepOrders {
                                         : amountOf(step.instrument()) * step.b() + step.c());
             case POST_ONLY -> e.flags().postOnly(true);
             case ICEBERG -> e.displayQuantity(lotOf(step.instrument()) * (1 + step.c() % 20));
-            case GTD -> e.timeInForce(TimeInForce.GTD).expireTime(writer.now() + (step.c() - 5) * Exchange.SECOND / 8);
+            case GTD -> e.timeInForce(TimeInForce.GTD).expireTime(writer.now() + (step.c() - 5) * EngineFixture.SECOND / 8);
             case STOP -> waiting(e, step, OrderType.STOP);
             case STOP_LIMIT -> waiting(e, step, OrderType.STOP_LIMIT);
             case TAKE_PROFIT -> waiting(e, step, OrderType.TAKE_PROFIT);
@@ -215,7 +215,7 @@ final class StepOrders {
         }
     }
 
-    private static void waiting(final NewOrderEncoder e, final Step step, final OrderType type) {
+    private static void waiting(final NewOrderEncoder e, final RandomStep step, final OrderType type) {
         e.orderType(type).stopPrice(priceOf(step.instrument(), step.d() % SPREAD - 2));
         if (type == OrderType.STOP || type == OrderType.TAKE_PROFIT) {
             e.price(0);
@@ -226,7 +226,7 @@ final class StepOrders {
         }
     }
 
-    private static void trailing(final NewOrderEncoder e, final Step step) {
+    private static void trailing(final NewOrderEncoder e, final RandomStep step) {
         e.orderType(OrderType.TRAILING_STOP).price(0);
         if (step.c() % 2 == 0) {
             e.trailingOffset(tickOf(step.instrument()) * (1 + step.d() % 6));
@@ -236,7 +236,7 @@ final class StepOrders {
     }
 
     /** Sets an arbitrary type, time in force and flags, and gives one field a boundary value. */
-    private static void odd(final NewOrderEncoder e, final Step step) {
+    private static void odd(final NewOrderEncoder e, final RandomStep step) {
         e.orderType(OrderType.get((short) (1 + step.b() % 7))).timeInForce(TimeInForce.get((short) (1 + step.c() % 5)));
         e.flags().postOnly(step.d() % 3 == 2).reduceOnly(step.d() % 5 == 4);
         final long edge = EDGES.get(step.d() % EDGES.size());
@@ -256,7 +256,7 @@ final class StepOrders {
         }
     }
 
-    private byte[] oco(final Step step) {
+    private byte[] oco(final RandomStep step) {
         final NewOcoEncoder e = new NewOcoEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, writer.account(step));
         final int up = step.buy() ? -1 : 1;
@@ -270,7 +270,7 @@ final class StepOrders {
                 .limitPrice(priceOf(step.instrument(), middle + up * apart))
                 .stopPrice(priceOf(step.instrument(), middle))
                 .stopLimitPrice(step.c() % 2 == 0 ? 0 : priceOf(step.instrument(), middle - step.d() % 4))
-                .expireTime(step.b() % 8 == 7 ? writer.now() + step.c() * Exchange.SECOND / 8 : 0)
+                .expireTime(step.b() % 8 == 7 ? writer.now() + step.c() * EngineFixture.SECOND / 8 : 0)
                 .clientOrderId(StepWriter.clientOrderId(step))
                 .stopClientOrderId(step.c() % 5 == 4 ? "c" + step.d() % 12 : "")
                 .flags()
@@ -283,14 +283,14 @@ final class StepOrders {
         return writer.message(e);
     }
 
-    private static TimeInForce ocoTimeInForce(final Step step) {
+    private static TimeInForce ocoTimeInForce(final RandomStep step) {
         if (step.b() % 8 == 7) {
             return TimeInForce.GTD;
         }
         return step.b() % 8 == 6 ? TimeInForce.DAY : step.b() % 40 == 5 ? TimeInForce.IOC : TimeInForce.GTC;
     }
 
-    private byte[] amend(final Step step) {
+    private byte[] amend(final RandomStep step) {
         final ModelExchange.OpenOrder order = writer.open(step);
         final AmendOrderEncoder e = new AmendOrderEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         e.orderId(order == null ? step.a() % 9 : order.id())
@@ -323,7 +323,7 @@ final class StepOrders {
         return writer.message(e);
     }
 
-    static SelfTradePrevention prevention(final Step step) {
+    static SelfTradePrevention prevention(final RandomStep step) {
         return switch (step.d() % 11) {
             case 7 -> SelfTradePrevention.CANCEL_OLDEST;
             case 8 -> SelfTradePrevention.CANCEL_BOTH;
@@ -333,7 +333,7 @@ final class StepOrders {
         };
     }
 
-    static ConnectionState connectionState(final Step step) {
+    static ConnectionState connectionState(final RandomStep step) {
         return switch (step.d() % 6) {
             case 4 -> ConnectionState.LOST;
             case 5 -> ConnectionState.CLOSED;
@@ -341,7 +341,7 @@ final class StepOrders {
         };
     }
 
-    private static long price(final Step step, final int offset) {
+    private static long price(final RandomStep step, final int offset) {
         if (step.instrument() == 3 && step.c() % 8 == 7) {
             // Some orders should fall below the minimum notional.
             return 1 + offset % SPREAD;
@@ -372,7 +372,7 @@ final class StepOrders {
         return instrument == 3 ? 100_000L : 100_000_000L;
     }
 
-    private static long quantity(final Step step) {
+    private static long quantity(final RandomStep step) {
         return step.a() % EDGE_EVERY == EDGE_EVERY - 1
                 ? EDGES.get(step.c() % EDGES.size())
                 : lotOf(step.instrument()) * (1 + step.b());

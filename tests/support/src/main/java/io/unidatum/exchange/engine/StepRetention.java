@@ -11,7 +11,7 @@ import io.unidatum.exchange.sbe.order.SetRetentionEncoder;
 /** Encodes steps for journal retention and balance queries. */
 final class StepRetention {
     private static final int KINDS = 8;
-    private static final long[] MARGINS = {0, Exchange.SECOND, 10 * Exchange.SECOND, 300 * Exchange.SECOND, -1};
+    private static final long[] MARGINS = {0, EngineFixture.SECOND, 10 * EngineFixture.SECOND, 300 * EngineFixture.SECOND, -1};
 
     private final StepWriter writer;
 
@@ -19,16 +19,16 @@ final class StepRetention {
         this.writer = writer;
     }
 
-    static PrincipalKey keyOf(final Step step) {
+    static PrincipalKey keyOf(final RandomStep step) {
         return switch (step.a() % KINDS) {
-            case 0, 1 -> Exchange.OPERATOR;
-            case 2, 3, 4 -> Exchange.ADAPTER;
-            case 5, 6 -> Exchange.NODE;
-            default -> step.b() % 2 == 0 ? Exchange.GATEWAY : Exchange.ADAPTER;
+            case 0, 1 -> EngineFixture.OPERATOR;
+            case 2, 3, 4 -> EngineFixture.ADAPTER;
+            case 5, 6 -> EngineFixture.NODE;
+            default -> step.b() % 2 == 0 ? EngineFixture.GATEWAY : EngineFixture.ADAPTER;
         };
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.a() % KINDS) {
             case 0 -> consumer(step);
             case 1 -> retention(step);
@@ -38,7 +38,7 @@ final class StepRetention {
         };
     }
 
-    private byte[] consumer(final Step step) {
+    private byte[] consumer(final RandomStep step) {
         final SetConsumerEncoder e =
                 new SetConsumerEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -48,7 +48,7 @@ final class StepRetention {
         return writer.message(e);
     }
 
-    private byte[] retention(final Step step) {
+    private byte[] retention(final RandomStep step) {
         final SetRetentionEncoder e =
                 new SetRetentionEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -58,7 +58,7 @@ final class StepRetention {
         return writer.message(e);
     }
 
-    private byte[] acknowledge(final Step step) {
+    private byte[] acknowledge(final RandomStep step) {
         final AcknowledgeJournalEncoder e =
                 new AcknowledgeJournalEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -69,7 +69,7 @@ final class StepRetention {
         return writer.message(e);
     }
 
-    private byte[] space(final Step step) {
+    private byte[] space(final RandomStep step) {
         final ReportJournalSpaceEncoder e =
                 new ReportJournalSpaceEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -79,7 +79,7 @@ final class StepRetention {
         return writer.message(e);
     }
 
-    private byte[] balances(final Step step) {
+    private byte[] balances(final RandomStep step) {
         final BalancesQueryEncoder e =
                 new BalancesQueryEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);

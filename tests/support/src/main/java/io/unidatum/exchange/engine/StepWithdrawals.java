@@ -18,16 +18,16 @@ final class StepWithdrawals {
         this.writer = writer;
     }
 
-    static PrincipalKey keyOf(final Step step) {
+    static PrincipalKey keyOf(final RandomStep step) {
         return switch (step.kind()) {
-            case WITHDRAWAL_RULES -> Exchange.OPERATOR;
+            case WITHDRAWAL_RULES -> EngineFixture.OPERATOR;
             case END_WITHDRAWAL ->
-                step.d() % 30 == 29 ? Exchange.GATEWAY : step.b() % 5 == 4 ? Exchange.OPERATOR : Exchange.ADAPTER;
-            default -> Exchange.GATEWAY;
+                step.d() % 30 == 29 ? EngineFixture.GATEWAY : step.b() % 5 == 4 ? EngineFixture.OPERATOR : EngineFixture.ADAPTER;
+            default -> EngineFixture.GATEWAY;
         };
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.kind()) {
             case WITHDRAWAL_RULES -> rules(step);
             case WITHDRAW -> request(step);
@@ -35,7 +35,7 @@ final class StepWithdrawals {
         };
     }
 
-    private byte[] rules(final Step step) {
+    private byte[] rules(final RandomStep step) {
         final SetWithdrawalRulesEncoder e =
                 new SetWithdrawalRulesEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, 0);
@@ -48,7 +48,7 @@ final class StepWithdrawals {
         return writer.message(e);
     }
 
-    private byte[] request(final Step step) {
+    private byte[] request(final RandomStep step) {
         final RequestWithdrawalEncoder e =
                 new RequestWithdrawalEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         writer.header(e.header(), step, step.c() % 40 == 39 ? 2 : writer.account(step));
@@ -59,7 +59,7 @@ final class StepWithdrawals {
         return writer.message(e);
     }
 
-    private byte[] end(final Step step) {
+    private byte[] end(final RandomStep step) {
         final EndWithdrawalEncoder e =
                 new EndWithdrawalEncoder().wrapAndApplyHeader(writer.buffer, 0, writer.messageHeader);
         final List<ModelExchange.OpenWithdrawal> open = writer.model.openWithdrawals();
@@ -84,11 +84,11 @@ final class StepWithdrawals {
         return writer.message(e);
     }
 
-    private static int asset(final Step step) {
+    private static int asset(final RandomStep step) {
         return step.c() % 50 == 49 ? 9 : 1 + step.b() % 3;
     }
 
-    private static long edge(final Step step) {
+    private static long edge(final RandomStep step) {
         return StepOrders.EDGES.get(step.c() % StepOrders.EDGES.size());
     }
 }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine;
 
-import io.unidatum.exchange.engine.Step.Kind;
+import io.unidatum.exchange.engine.RandomStep.Kind;
 import io.unidatum.exchange.engine.model.ModelExchange;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -31,9 +31,9 @@ public final class StepWriter {
     public record Input(long time, PrincipalKey key, long sessionId, byte[] message, boolean sessionCloses) {
         @Override
         public String toString() {
-            final String at = "+" + (time - Exchange.START) / 1000 + " us ";
+            final String at = "+" + (time - EngineFixture.START) / 1000 + " us ";
             if (message != null) {
-                final String role = key == Exchange.GATEWAY ? "" : key == Exchange.OPERATOR ? "operator " : "adapter ";
+                final String role = key == EngineFixture.GATEWAY ? "" : key == EngineFixture.OPERATOR ? "operator " : "adapter ";
                 return at + role + CommandText.of(message);
             }
             return at + (sessionCloses ? "session " + sessionId + " closes" : "timer");
@@ -61,7 +61,7 @@ public final class StepWriter {
         this.now = now;
     }
 
-    Input toInput(final Step step) {
+    Input toInput(final RandomStep step) {
         now += pause(step);
         final Input input = input(step);
         sent.add(input);
@@ -69,26 +69,26 @@ public final class StepWriter {
     }
 
     /** Wraps a raw message with the key that the step would use. */
-    Input toInput(final Step step, final byte[] message) {
+    Input toInput(final RandomStep step, final byte[] message) {
         now += 1000;
         return new Input(now, administration.keyOf(step), 1, message, false);
     }
 
     /** Returns the delay before a step: usually a microsecond, sometimes 400 ms, and occasionally much longer. */
-    private static long pause(final Step step) {
+    private static long pause(final RandomStep step) {
         if (step.kind() == Kind.TIMER) {
-            return (1L + step.a()) * (step.b() % 40 == 39 ? 200 : 1) * Exchange.SECOND / 4;
+            return (1L + step.a()) * (step.b() % 40 == 39 ? 200 : 1) * EngineFixture.SECOND / 4;
         }
         if (step.kind() == Kind.DAYS) {
-            return (step.b() % 3 == 0 ? step.a() % 33 : 1) * 86_400 * Exchange.SECOND;
+            return (step.b() % 3 == 0 ? step.a() % 33 : 1) * 86_400 * EngineFixture.SECOND;
         }
         if (step.d() % 100 == 99) {
-            return 7 * Exchange.SECOND;
+            return 7 * EngineFixture.SECOND;
         }
         return step.d() % 9 == 8 ? 400_000_000L : 1000;
     }
 
-    private Input input(final Step step) {
+    private Input input(final RandomStep step) {
         final long sessionId = 1 + step.c() % 3;
         switch (step.kind()) {
             case TIMER, DAYS -> {
@@ -107,12 +107,12 @@ public final class StepWriter {
         }
         final byte[] message = message(step);
         final PrincipalKey key = administration.keyOf(step);
-        final boolean isGrouped = hasGroups() && key == Exchange.GATEWAY && step.d() % 7 >= 5;
+        final boolean isGrouped = hasGroups() && key == EngineFixture.GATEWAY && step.d() % 7 >= 5;
         return new Input(now, key, sessionId, isGrouped ? groups.around(step, message) : message, false);
     }
 
     /** Repeats an earlier request id, with either the same or different content. */
-    private Input repeated(final Step step) {
+    private Input repeated(final RandomStep step) {
         final List<Input> commands =
                 sent.stream().filter(i -> i.message != null).toList();
         if (commands.isEmpty()) {
@@ -126,7 +126,7 @@ public final class StepWriter {
         return new Input(now, earlier.key, earlier.sessionId, message, false);
     }
 
-    byte[] message(final Step step) {
+    byte[] message(final RandomStep step) {
         return switch (step.kind()) {
             case CANCEL -> cancel(step);
             case REPLACE -> replace(step);
@@ -146,12 +146,12 @@ public final class StepWriter {
     }
 
     /** Returns the open order that a step refers to, or null if no order is open. */
-    ModelExchange.OpenOrder open(final Step step) {
+    ModelExchange.OpenOrder open(final RandomStep step) {
         final List<ModelExchange.OpenOrder> open = model.openOrders();
         return open.isEmpty() ? null : open.get(step.a() % open.size());
     }
 
-    private byte[] cancel(final Step step) {
+    private byte[] cancel(final RandomStep step) {
         final ModelExchange.OpenOrder order = open(step);
         final CancelOrderEncoder e = new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         if (order == null || step.c() % 6 == 5) {
@@ -168,13 +168,13 @@ public final class StepWriter {
     }
 
     /** Encodes the replacement of an open order. The new order often needs the funds that the old one releases. */
-    private byte[] replace(final Step step) {
+    private byte[] replace(final RandomStep step) {
         final Kind[] kinds = {
             Kind.LIMIT, Kind.LIMIT, Kind.POST_ONLY, Kind.MARKET, Kind.MARKET_QUOTE, Kind.STOP, Kind.TRAILING_STOP
         };
         final ModelExchange.OpenOrder old = step.c() % 20 == 19 ? null : open(step);
         final int instrument = old == null || step.c() % 20 == 18 ? step.instrument() : (int) old.instrument();
-        final byte[] order = orders.message(new Step(
+        final byte[] order = orders.message(new RandomStep(
                 kinds[step.d() % kinds.length],
                 step.account(),
                 instrument,
@@ -206,7 +206,7 @@ public final class StepWriter {
         return copy(e.limit());
     }
 
-    private byte[] massCancel(final Step step) {
+    private byte[] massCancel(final RandomStep step) {
         final MassCancelEncoder e = new MassCancelEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, step.c() % 4 == 3 ? 0 : account(step));
         e.instrumentId(step.a() % 3 == 0 ? 0 : step.instrument());
@@ -217,14 +217,14 @@ public final class StepWriter {
         return message(e);
     }
 
-    private byte[] killSwitch(final Step step) {
+    private byte[] killSwitch(final RandomStep step) {
         final KillSwitchEncoder e = new KillSwitchEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, step.c() % 16 == 15 ? 2 : account(step));
         e.reason("stop");
         return message(e);
     }
 
-    private byte[] massQuote(final Step step) {
+    private byte[] massQuote(final RandomStep step) {
         final int count = step.c() % 7;
         final MassQuoteEncoder e = new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, account(step));
@@ -247,7 +247,7 @@ public final class StepWriter {
         return copy(MessageHeaderEncoder.ENCODED_LENGTH + e.encodedLength());
     }
 
-    private byte[] batch(final Step step) {
+    private byte[] batch(final RandomStep step) {
         final Kind[] kinds = {Kind.LIMIT, Kind.CANCEL, Kind.AMEND, Kind.IOC, Kind.OCO, Kind.POST_ONLY, Kind.MASS_CANCEL
         };
         final int count = 1 + step.c() % BATCH;
@@ -267,19 +267,19 @@ public final class StepWriter {
         return whole.toByteArray();
     }
 
-    private byte[] connection(final Step step) {
+    private byte[] connection(final RandomStep step) {
         final SetConnectionEncoder e = new SetConnectionEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, account(step));
         e.header().connectionId(step.c() % 30 == 29 ? step.b() : 1 + step.a() % 3);
-        e.sessionId(7 + step.b() % 2).gracePeriodNs((step.c() % 4) * Exchange.SECOND);
+        e.sessionId(7 + step.b() % 2).gracePeriodNs((step.c() % 4) * EngineFixture.SECOND);
         e.state(StepOrders.connectionState(step));
         return message(e);
     }
 
-    private byte[] deadMan(final Step step) {
+    private byte[] deadMan(final RandomStep step) {
         final SetDeadManTimerEncoder e = new SetDeadManTimerEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(e.header(), step, account(step));
-        e.timeoutNs((step.a() % 6) * Exchange.SECOND + (step.b() % 30 == 29 ? -1 : 0));
+        e.timeoutNs((step.a() % 6) * EngineFixture.SECOND + (step.b() % 30 == 29 ? -1 : 0));
         if (step.d() % 3 == 1) {
             messageHeader.templateId(SetFirmDeadManTimerEncoder.TEMPLATE_ID);
         }
@@ -287,21 +287,21 @@ public final class StepWriter {
     }
 
     /** Returns the step's account. The first sub-account, once it exists, replaces the fifth account. */
-    long account(final Step step) {
+    long account(final RandomStep step) {
         return step.account() == 4 && model.hasAccount(ReservedAccounts.FIRST_SUB_ACCOUNT)
                 ? ReservedAccounts.FIRST_SUB_ACCOUNT
                 : FIRST_ACCOUNT + step.account();
     }
 
-    static Side side(final Step step) {
+    static Side side(final RandomStep step) {
         return step.buy() ? Side.BUY : Side.SELL;
     }
 
-    static String clientOrderId(final Step step) {
+    static String clientOrderId(final RandomStep step) {
         return step.c() % 3 == 2 ? "c" + step.c() % 12 : "";
     }
 
-    void header(final CommandHeaderEncoder e, final Step step, final long account) {
+    void header(final CommandHeaderEncoder e, final RandomStep step, final long account) {
         e.requestIdHigh(0x77)
                 .requestIdLow(++requestId)
                 .account(account)
@@ -312,7 +312,7 @@ public final class StepWriter {
     }
 
     /** Chooses a connection. Once orders for a closed one are rejected, it seldom chooses such a one. */
-    private long connectionId(final Step step, final long account) {
+    private long connectionId(final RandomStep step, final long account) {
         final long id = step.d() % 2 == 1 ? 1 + step.d() % 3 : 0;
         return !hasGroups() || model.hasConnection(account, id) || step.a() % 30 == 29 ? id : 0;
     }
@@ -321,11 +321,11 @@ public final class StepWriter {
         return model.encodingVersion() >= EncodingVersions.GROUPS;
     }
 
-    private long validUntil(final Step step) {
+    private long validUntil(final RandomStep step) {
         if (step.kind() == Kind.ODD && step.d() % 20 == 19) {
-            return now + (step.d() % 3 - 1) * 40 * Exchange.SECOND;
+            return now + (step.d() % 3 - 1) * 40 * EngineFixture.SECOND;
         }
-        return now + (1 + step.b() % 5) * Exchange.SECOND;
+        return now + (1 + step.b() % 5) * EngineFixture.SECOND;
     }
 
     /** Sets the time, for callers that have their own clock. */

@@ -10,7 +10,7 @@ public final class Steps {
     static final int MAX = 500;
 
     /** The step kinds, each repeated according to its weight. */
-    static final List<Step.Kind> KINDS = new ArrayList<>();
+    static final List<RandomStep.Kind> KINDS = new ArrayList<>();
 
     /** Weighted account indexes: five existing accounts and, rarely, an unknown one. */
     static final List<Integer> ACCOUNTS = repeated(12, 12, 12, 12, 12, 1);
@@ -19,7 +19,7 @@ public final class Steps {
     static final List<Integer> INSTRUMENTS = repeated(0, 24, 6, 3, 1);
 
     static {
-        for (final Step.Kind kind : Step.Kind.values()) {
+        for (final RandomStep.Kind kind : RandomStep.Kind.values()) {
             for (int i = 0; i < kind.weight; i++) {
                 KINDS.add(kind);
             }
@@ -29,10 +29,10 @@ public final class Steps {
     private Steps() {}
 
     /** Generates a history from the given random source. */
-    public static List<Step> random(final Random random, final int length) {
-        final List<Step> steps = new ArrayList<>(length);
+    public static List<RandomStep> random(final Random random, final int length) {
+        final List<RandomStep> steps = new ArrayList<>(length);
         for (int i = 0; i < length; i++) {
-            steps.add(new Step(
+            steps.add(new RandomStep(
                     one(KINDS, random),
                     one(ACCOUNTS, random),
                     one(INSTRUMENTS, random),

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** The ids of the open orders that meet a condition, by instrument and side. One scan finds them. Allocates. */
-public final class OrderSelection {
+public final class SelectedOrderIds {
     /** For each instrument's slot, its buy orders and then its sell orders; null where there are none. */
     private final IdHeap[] heaps;
 
     private int size;
 
-    public OrderSelection(final ExchangeState state, final Predicate<EngineOrder> condition) {
+    public SelectedOrderIds(final ExchangeState state, final Predicate<EngineOrder> condition) {
         heaps = new IdHeap[2 * state.instruments.size()];
         state.openOrders.forEach(order -> {
             if (condition.test(order)) {

@@ -8,13 +8,13 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Finds the accounts in the scope of a {@link StateQuery}, from its cursor on, without visiting any others. */
-final class AccountSelection {
+final class QueriedAccounts {
     private static final int RADIX = 10;
 
     private final ExchangeState state;
     private final StateQuery query;
 
-    AccountSelection(final ExchangeState state, final StateQuery query) {
+    QueriedAccounts(final ExchangeState state, final StateQuery query) {
         this.state = state;
         this.query = query;
     }
@@ -27,7 +27,7 @@ final class AccountSelection {
                     case LISTED ->
                         query.ids().stream().distinct().map(state.accounts::get).filter(Objects::nonNull);
                     case FIRM ->
-                        Stream.ofNullable(state.accounts.get(query.id())).flatMap(AccountSelection::firm);
+                        Stream.ofNullable(state.accounts.get(query.id())).flatMap(QueriedAccounts::firm);
                     case OWNER_OF_ORDER ->
                         Stream.ofNullable(state.openOrders.get(query.id())).map(order -> order.account);
                     case OWNER_OF_WITHDRAWAL ->

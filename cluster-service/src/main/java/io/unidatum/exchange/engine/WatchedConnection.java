@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine;
 
 /** A logical connection that is subject to cancel-on-disconnect. */
-public final class Connection implements Timed {
+public final class WatchedConnection implements Timed {
     public final Account account;
     /** The connection id, treated as unsigned. */
     public final long id;
@@ -15,11 +15,11 @@ public final class Connection implements Timed {
     public long deadline;
 
     /** The account's next connection, in order of unsigned id. */
-    public Connection next;
+    public WatchedConnection next;
 
     private int heapIndex = NOT_TIMED;
 
-    Connection(final Account account, final long id) {
+    WatchedConnection(final Account account, final long id) {
         this.account = account;
         this.id = id;
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * Maintains each account's open orders in a linked list, sorted by id. The links are order numbers in one dense array,
  * so adding or removing an order does not bring its neighbours into the cache.
  */
-public final class AccountOrders {
+public final class AccountOrderLists {
     /** The order number that ends a list. */
     public static final int END = -1;
 
@@ -21,7 +21,7 @@ public final class AccountOrders {
     /** The highest id in any list so far. An order with a higher one is the last of its account. */
     private long highestId;
 
-    AccountOrders(final OrderPool pool) {
+    AccountOrderLists(final OrderPool pool) {
         this.pool = pool;
     }
 

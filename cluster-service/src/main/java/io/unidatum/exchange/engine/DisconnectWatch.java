@@ -3,12 +3,12 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /** Implements cancel-on-disconnect by tracking when connections are opened, lost and closed. */
-public final class ConnectionWatch {
+public final class DisconnectWatch {
     private final ExchangeState state;
     private final ProtectionEvents events;
     private final MassCancellation cancellation;
 
-    public ConnectionWatch(final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
+    public DisconnectWatch(final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;
@@ -21,7 +21,7 @@ public final class ConnectionWatch {
             final long sessionId,
             final long gracePeriodNs,
             final long clusterSessionId) {
-        Connection connection = state.connections.get(account, id);
+        WatchedConnection connection = state.connections.get(account, id);
         if (connection == null) {
             connection = state.connections.open(account, id, clusterSessionId);
         } else {
@@ -35,11 +35,11 @@ public final class ConnectionWatch {
     }
 
     /** Starts or restarts a connection's grace period. A connection without one is closed immediately. */
-    public void lose(final Connection connection, final long now) {
+    public void lose(final WatchedConnection connection, final long now) {
         lose(connection, connection.gracePeriodNs, now);
     }
 
-    private void lose(final Connection connection, final long periodNs, final long now) {
+    private void lose(final WatchedConnection connection, final long periodNs, final long now) {
         state.barrier.preserve(connection.account);
         if (periodNs == 0) {
             close(connection);
@@ -53,7 +53,7 @@ public final class ConnectionWatch {
     /** Extends the grace periods of lost connections by the time that the cluster had no leader. */
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
-            final Connection connection = (Connection) timed;
+            final WatchedConnection connection = (WatchedConnection) timed;
             state.barrier.preserve(connection.account);
             connection.deadline = Money.addSaturating(connection.deadline, gapNs);
             state.deadlines.connections.set(connection, connection.deadline);
@@ -62,7 +62,7 @@ public final class ConnectionWatch {
     }
 
     /** Ends a connection and cancels its orders. */
-    public void close(final Connection connection) {
+    public void close(final WatchedConnection connection) {
         state.deadlines.connections.remove(connection);
         state.connections.close(connection);
         connection.deadline = 0;
@@ -71,7 +71,7 @@ public final class ConnectionWatch {
     }
 
     /** Closes a connection whose grace period has expired. */
-    public void onDue(final Connection connection, final long now) {
+    public void onDue(final WatchedConnection connection, final long now) {
         close(connection);
     }
 
@@ -82,7 +82,7 @@ public final class ConnectionWatch {
      */
     public void onSessionClosed(final long clusterSessionId, final long now) {
         final long graceNs = state.hasGatewayGracePeriod() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
-        for (final Connection connection : state.connections.ofSession(clusterSessionId)) {
+        for (final WatchedConnection connection : state.connections.ofSession(clusterSessionId)) {
             if (!connection.isLost()) {
                 lose(connection, Math.max(connection.gracePeriodNs, graceNs), now);
             }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
  * An API key's spending limit and usage in one asset. Open orders reserve their entire hold, regardless of the period
  * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish the budget.
  */
-public final class Budget {
+public final class KeySpendingLimit {
     public final long apiKeyId;
     final Account account;
     public final Asset asset;
@@ -35,9 +35,9 @@ public final class Budget {
      */
     public int snapshotNumber;
 
-    private final Budgets budgets;
+    private final SpendingLimitRegistry budgets;
 
-    Budget(final Budgets budgets, final long apiKeyId, final Account account, final Asset asset) {
+    KeySpendingLimit(final SpendingLimitRegistry budgets, final long apiKeyId, final Account account, final Asset asset) {
         this.budgets = budgets;
         this.apiKeyId = apiKeyId;
         this.account = account;
@@ -45,7 +45,7 @@ public final class Budget {
     }
 
     /** Whether a budget allows an additional amount. A null budget is unlimited, and a decrease is always allowed. */
-    public static boolean covers(final Budget budget, final long more, final long now) {
+    public static boolean covers(final KeySpendingLimit budget, final long more, final long now) {
         return budget == null || more <= 0 || more <= budget.remaining(now);
     }
 

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.Exchange.DEC_USD;
-import static io.unidatum.exchange.engine.Exchange.SECOND;
-import static io.unidatum.exchange.engine.Exchange.accept;
-import static io.unidatum.exchange.engine.Exchange.d;
+import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.EngineFixture.accept;
+import static io.unidatum.exchange.engine.EngineFixture.d;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -21,18 +21,18 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A DEC/USD market with a maker and a taker, for tests of order types and market states. Time starts at 0 s. */
-public final class Market {
+public final class MarketFixture {
     public static final long MAKER = 1001;
     public static final long TAKER = 1002;
 
-    public final Exchange exchange = Exchange.opened();
+    public final EngineFixture exchange = EngineFixture.opened();
     final long start;
     /** The times at which the timer fired, keyed by the number of preceding commands. */
     public final Map<Integer, Long> timers = new HashMap<>();
 
     private final EventLines lines;
 
-    public Market() {
+    public MarketFixture() {
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         exchange.fund(MAKER, "1000000", "100000000");
         exchange.fund(TAKER, "1000000", "100000000");
@@ -114,8 +114,8 @@ public final class Market {
     }
 
     /** Creates a market with the latest encoding version. */
-    public static Market newest() {
-        final Market market = new Market();
+    public static MarketFixture newest() {
+        final MarketFixture market = new MarketFixture();
         accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         market.take();
         return market;

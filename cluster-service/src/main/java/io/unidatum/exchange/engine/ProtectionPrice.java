@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine;
 import io.unidatum.exchange.book.BookSide;
 
 /** Computes a market order's protection price, the worst price at which it may trade. */
-public final class Protection {
-    private Protection() {}
+public final class ProtectionPrice {
+    private ProtectionPrice() {}
 
     /**
      * Offsets a reference price by the instrument's protection band, rounding towards the reference.

@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
  * Writes the response to BalancesQuery: a page of balances, sorted by account and asset. The cursor is the next account
  * id, so creating accounts does not disturb pagination. Does not change the state or allocate.
  */
-public final class BalancesPage {
+public final class BalancesPageWriter {
     /** The maximum response length, reached by a single account with the maximum number of balances. */
     static final int MAX_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH
             + BalancesEncoder.BLOCK_LENGTH
@@ -24,7 +24,7 @@ public final class BalancesPage {
     private int entries;
     private long nextCursor;
 
-    public BalancesPage(final ExchangeState state) {
+    public BalancesPageWriter(final ExchangeState state) {
         this.state = state;
     }
 

@@ -8,37 +8,37 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the spending limits of all API keys, and tracks those modified by the current command. */
-public final class Budgets {
+public final class SpendingLimitRegistry {
     /** Receives the budgets that a command has changed. */
     public interface Listener {
-        void changed(Budget budget);
+        void changed(KeySpendingLimit budget);
     }
 
-    private static final Comparator<Budget> BY_KEY_AND_ASSET =
-            Comparator.<Budget>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
-    private static final Budget[] NONE = {};
+    private static final Comparator<KeySpendingLimit> BY_KEY_AND_ASSET =
+            Comparator.<KeySpendingLimit>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
+    private static final KeySpendingLimit[] NONE = {};
 
-    private final Long2ObjectHashMap<Budget[]> byKey = new Long2ObjectHashMap<>();
-    private final List<Budget> touched = new ArrayList<>();
-    private final AccountOrders accountOrders;
+    private final Long2ObjectHashMap<KeySpendingLimit[]> byKey = new Long2ObjectHashMap<>();
+    private final List<KeySpendingLimit> touched = new ArrayList<>();
+    private final AccountOrderLists accountOrders;
     final SnapshotBarrier barrier;
 
     /** A zero budget for assets in which a limited key has no limit. Nothing is ever charged to it. */
-    private final Budget empty = new Budget(this, 0, null, null);
+    private final KeySpendingLimit empty = new KeySpendingLimit(this, 0, null, null);
 
     private int size;
 
-    Budgets(final SnapshotBarrier barrier, final AccountOrders accountOrders) {
+    SpendingLimitRegistry(final SnapshotBarrier barrier, final AccountOrderLists accountOrders) {
         this.accountOrders = accountOrders;
         this.barrier = barrier;
     }
 
     /** Returns the budget that a key's spending of an asset is charged to, or null if the key is unlimited. */
-    public Budget of(final Account account, final long apiKeyId, final Asset asset) {
+    public KeySpendingLimit of(final Account account, final long apiKeyId, final Asset asset) {
         if (!isLimited(account, apiKeyId)) {
             return null;
         }
-        final Budget budget = find(apiKeyId, asset);
+        final KeySpendingLimit budget = find(apiKeyId, asset);
         return budget == null ? empty : budget;
     }
 
@@ -48,8 +48,8 @@ public final class Budgets {
     }
 
     /** Returns the key's budget for an asset, or null if it has none. */
-    public Budget find(final long apiKeyId, final Asset asset) {
-        for (final Budget budget : ofKey(apiKeyId)) {
+    public KeySpendingLimit find(final long apiKeyId, final Asset asset) {
+        for (final KeySpendingLimit budget : ofKey(apiKeyId)) {
             if (budget.asset == asset) {
                 return budget;
             }
@@ -65,9 +65,9 @@ public final class Budgets {
         return size;
     }
 
-    public Budget create(final Account account, final long apiKeyId, final Asset asset) {
-        final Budget[] before = ofKey(apiKeyId);
-        final Budget budget = new Budget(this, apiKeyId, account, asset);
+    public KeySpendingLimit create(final Account account, final long apiKeyId, final Asset asset) {
+        final KeySpendingLimit[] before = ofKey(apiKeyId);
+        final KeySpendingLimit budget = new KeySpendingLimit(this, apiKeyId, account, asset);
         budget.snapshotNumber = barrier.number;
         byKey.put(apiKeyId, ArrayUtil.add(before, budget));
         account.spendingLimitCount++;
@@ -77,11 +77,11 @@ public final class Budgets {
 
     /** Removes all of a key's limits and detaches its open orders from them. */
     public void lift(final Account account, final long apiKeyId) {
-        final Budget[] own = byKey.remove(apiKeyId);
+        final KeySpendingLimit[] own = byKey.remove(apiKeyId);
         if (own == null) {
             return;
         }
-        for (final Budget budget : own) {
+        for (final KeySpendingLimit budget : own) {
             barrier.preserve(budget);
         }
         account.spendingLimitCount -= own.length;
@@ -94,7 +94,7 @@ public final class Budgets {
         }
     }
 
-    void touch(final Budget budget) {
+    void touch(final KeySpendingLimit budget) {
         if (!budget.isTouched) {
             budget.isTouched = true;
             touched.add(budget);
@@ -111,7 +111,7 @@ public final class Budgets {
     private void announceTouched(final Listener listener) {
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
-            final Budget budget = touched.get(i);
+            final KeySpendingLimit budget = touched.get(i);
             budget.isTouched = false;
             if (budget.reserved != budget.announcedReserved) {
                 budget.announcedReserved = budget.reserved;
@@ -122,15 +122,15 @@ public final class Budgets {
     }
 
     /** Returns a new list of all budgets, sorted by key and asset. */
-    public List<Budget> sorted() {
+    public List<KeySpendingLimit> sorted() {
         return byKey.values().stream()
                 .flatMap(Arrays::stream)
                 .sorted(BY_KEY_AND_ASSET)
                 .toList();
     }
 
-    public Budget[] ofKey(final long apiKeyId) {
-        final Budget[] own = byKey.get(apiKeyId);
+    public KeySpendingLimit[] ofKey(final long apiKeyId) {
+        final KeySpendingLimit[] own = byKey.get(apiKeyId);
         return own == null ? NONE : own;
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A state machine under test, with helpers for sending commands to it. */
-public final class Exchange {
+public final class EngineFixture {
     public static final PrincipalKey OPERATOR = new PrincipalKey(1, 2, 3, 4);
     public static final PrincipalKey GATEWAY = new PrincipalKey(5, 6, 7, 8);
     public static final PrincipalKey ADAPTER = new PrincipalKey(9, 10, 11, 12);
@@ -42,34 +42,34 @@ public final class Exchange {
 
     private long depositId;
 
-    public Exchange() {
+    public EngineFixture() {
         this(EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
-    public Exchange(final int maxRememberedRequests) {
+    public EngineFixture(final int maxRememberedRequests) {
         this(SenderCheck.NONE, maxRememberedRequests);
     }
 
-    public Exchange(final SenderCheck senders) {
+    public EngineFixture(final SenderCheck senders) {
         this(senders, EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
-    private Exchange(final SenderCheck senders, final int maxRememberedRequests) {
+    private EngineFixture(final SenderCheck senders, final int maxRememberedRequests) {
         machine = new ExchangeStateMachine(journal, 7, senders, maxRememberedRequests);
     }
 
     /**
      * Creates an exchange with three assets and three instruments. Fee tier 0 charges makers 0.1 % and takers 0.2 %.
      */
-    public static Exchange opened() {
-        final Exchange exchange = new Exchange();
+    public static EngineFixture opened() {
+        final EngineFixture exchange = new EngineFixture();
         exchange.open();
         return exchange;
     }
 
     /** As {@link #opened}, with encoding version 3 switched on. */
-    public static Exchange openedWithEverything() {
-        final Exchange exchange = opened();
+    public static EngineFixture openedWithEverything() {
+        final EngineFixture exchange = opened();
         accept(exchange.operate(c -> c.setEncodingVersion(3)));
         return exchange;
     }

@@ -4,7 +4,7 @@ package io.unidatum.exchange.engine;
  * One random step, described by small numbers that shrink well. {@link StepWriter} interprets it only when it runs,
  * because it may refer to an order created by an earlier step.
  */
-public record Step(Kind kind, int account, int instrument, boolean buy, int a, int b, int c, int d) {
+public record RandomStep(Kind kind, int account, int instrument, boolean buy, int a, int b, int c, int d) {
     /** The type of a step, with its relative frequency. */
     public enum Kind {
         LIMIT(14),
@@ -62,8 +62,8 @@ public record Step(Kind kind, int account, int instrument, boolean buy, int a, i
     }
 
     /** Derives a step with shifted values, for the parts of a batch or order list. */
-    public Step with(final Kind other, final int shift) {
-        return new Step(
+    public RandomStep with(final Kind other, final int shift) {
+        return new RandomStep(
                 other, account, instrument, buy ^ shift % 2 == 1, a + 7 * shift, b + shift, c + shift, d + shift);
     }
 }
