@@ -26,7 +26,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Starts all processes in parallel, with each step waiting only for its dependencies. Prints progress and then the
@@ -35,13 +37,14 @@ import java.util.concurrent.TimeUnit;
 final class StartSequence {
     private static final long POLL_MS = 50;
     private static final long HEALTHY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final String HEALTH = "the exchange to become healthy";
 
     private final RunOptions options;
     private final LocalExchange exchange;
     private final LocalDataFolder folder;
     private final Supervisor supervisor;
     private final RunConsole console;
-    private final long beginNs = System.nanoTime();
+    private final StartProgress progress;
     private final StartDeadline deadline;
 
     StartSequence(
@@ -55,6 +58,7 @@ final class StartSequence {
         this.folder = folder;
         this.supervisor = supervisor;
         this.console = console;
+        this.progress = new StartProgress(processCount(exchange), console::line, System::nanoTime);
         this.deadline = new StartDeadline(
                 Duration.ofSeconds(options.run.startTimeoutSeconds), this::replayedSequence, System::nanoTime);
     }
@@ -67,6 +71,8 @@ final class StartSequence {
     void run(final RunSecrets secrets) throws InterruptedException {
         console.line("Starting the exchange in " + folder.root());
         final ExecutorService executor = Executors.newCachedThreadPool(Daemons.named("start"));
+        final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("progress"));
+        timer.scheduleWithFixedDelay(progress::remind, 1, 1, TimeUnit.SECONDS);
         try {
             final List<Future<?>> tasks = new ArrayList<>();
             for (final MemberEndpoints member : exchange.members()) {
@@ -104,9 +110,22 @@ final class StartSequence {
             awaitHealthy();
             warnOfCapacity();
         } finally {
+            timer.shutdownNow();
             executor.shutdownNow();
         }
-        new Welcome(options, exchange, folder).print(console, elapsed());
+        new Welcome(options, exchange, folder).print(console, progress.elapsedSeconds());
+    }
+
+    private static int processCount(final LocalExchange exchange) {
+        final long optional = Stream.of(
+                        exchange.ownPostgres(),
+                        exchange.ownRedis(),
+                        exchange.ownDevnet(),
+                        exchange.ownGate(),
+                        exchange.ethereum().isPresent())
+                .filter(Boolean::booleanValue)
+                .count();
+        return exchange.members().size() + exchange.copies().size() + (int) optional;
     }
 
     /** Starts PostgreSQL and Redis. Processes that depend on them wait for them on their own. */
@@ -121,6 +140,8 @@ final class StartSequence {
                 executor);
         final Optional<PostgresServer> postgres = exchange.postgresServer();
         if (postgres.isPresent()) {
+            // Unless the build has prepared it, the first start extracts the server and creates its database.
+            progress.onWaiting(ProcessNames.POSTGRES);
             postgres.get().prepare();
             supervisor.start(exchange.postgres(postgres.get()));
             awaitReady(ProcessNames.POSTGRES);
@@ -147,6 +168,8 @@ final class StartSequence {
                     && Files.readString(folder.bootstrapMark()).strip().equals(mark)) {
                 return null;
             }
+            final String step = "assets, instruments" + (exchange.testAccounts() ? " and test accounts" : "");
+            progress.onWaiting(step);
             awaitLeader();
             final long timeoutNs = TimeUnit.SECONDS.toNanos(options.run.startTimeoutSeconds);
             new Bootstrap(secrets.operator(), options.operator, exchange.members(), exchange.host())
@@ -160,7 +183,8 @@ final class StartSequence {
                             exchange.testAccounts(),
                             timeoutNs);
             Files.writeString(folder.bootstrapMark(), mark + "\n");
-            progress("assets, instruments" + (exchange.testAccounts() ? " and test accounts" : ""), "set up");
+            deadline.onProgress();
+            progress.onDone(step, "set up");
             return null;
         } catch (final IOException ex) {
             throw new UserError(folder.bootstrapMark() + " cannot be written");
@@ -179,6 +203,7 @@ final class StartSequence {
      * accepts orders, because a DeCoin node can be down for days.
      */
     private void awaitHealthy() throws InterruptedException {
+        progress.onWaiting(HEALTH);
         final long healthyByNs = System.nanoTime() + HEALTHY_TIMEOUT_NS;
         while (true) {
             final Health.Response response = Health.of(exchange.gatewayStatus(0));
@@ -230,8 +255,10 @@ final class StartSequence {
     }
 
     private Void awaitReady(final String name) throws InterruptedException {
+        progress.onWaiting(name);
         supervisor.awaitReady(name, deadline::hasPassed);
-        progress(name, "ready");
+        deadline.onProgress();
+        progress.onReady(name);
         return null;
     }
 
@@ -252,15 +279,6 @@ final class StartSequence {
                 .mapToLong(health -> health.lastSequenceOr(0))
                 .max()
                 .orElse(0);
-    }
-
-    private void progress(final String what, final String state) {
-        deadline.onProgress();
-        console.line(String.format("  %-44s %-7s %5.1f s", what, state, elapsed()));
-    }
-
-    private double elapsed() {
-        return (System.nanoTime() - beginNs) / 1e9;
     }
 
     private static void get(final Future<?> task) throws InterruptedException {

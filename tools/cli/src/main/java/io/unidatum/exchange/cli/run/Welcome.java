@@ -4,6 +4,7 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,18 @@ final class Welcome {
             lines.add("  " + command() + " admin api-key 1001");
         }
         lines.add("");
+        if (!hasClassCache()) {
+            lines.add("For quicker starts and a shorter warm-up, next time: make -f Makefile.exchange prepare run");
+        }
         lines.add("Ctrl-C stops the exchange. Its state is kept.");
         lines.forEach(console::line);
+    }
+
+    /** Returns whether {@code exchange prepare} has written one of the files that the launcher script looks for. */
+    private static boolean hasClassCache() {
+        final Path lib = Distribution.home().orElse(Path.of("")).resolve("lib");
+        final String name = "classes-" + System.getProperty("java.version");
+        return Files.exists(lib.resolve(name + ".aot")) || Files.exists(lib.resolve(name + ".jsa"));
     }
 
     /** Returns the launcher command for use in another terminal, where it may not be on the PATH. */
