@@ -1,4 +1,4 @@
-"""The Python SDK's part of the gateway's RiskReductionTest, whose SdkProcess describes the lines on stdin."""
+"""The Python SDK's part of RiskReductionTest in tests/api, whose SdkProcess describes the lines on stdin."""
 
 import sys
 import threading

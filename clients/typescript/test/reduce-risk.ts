@@ -1,4 +1,4 @@
-// The TypeScript SDK's part of the gateway's RiskReductionTest, whose SdkProcess describes the lines on stdin.
+// The TypeScript SDK's part of RiskReductionTest in tests/api, whose SdkProcess describes the lines on stdin.
 import { createInterface } from "node:readline";
 import { Client, type ExchangeError } from "unidatum";
 
