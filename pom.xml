@@ -48,6 +48,16 @@
 
   <profiles>
     <profile>
+      <!-- Only what the exchange needs to run: make run. Maven downloads a plugin that is merely skipped, but not one that
+           has no phase. Classes are compiled as in any other build, so a later one can keep them. -->
+      <id>runnable</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <checks.phase>none</checks.phase>
+        <sbom.phase>none</sbom.phase>
+      </properties>
+    </profile>
+    <profile>
       <!-- Half a minute that not every build has to spend: make api-client. -->
       <id>api-client</id>
       <modules>
@@ -219,6 +229,8 @@
     <distribution.lib>${project.build.directory}/exchange/lib</distribution.lib>
     <!-- Resources in target/classes that have no file of this name in src/main/resources. -->
     <made.resources/>
+    <checks.phase>process-test-classes</checks.phase>
+    <sbom.phase>package</sbom.phase>
   </properties>
 
   <dependencyManagement>
@@ -997,7 +1009,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -1028,7 +1040,7 @@
         <executions>
           <execution>
             <id>style-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -1065,6 +1077,7 @@
                 <include>apps/launcher/src/main/distribution/bin/*</include>
                 <include>libraries/networks/test-chains</include>
                 <include>tests/compatibility/run-clients</include>
+                <include>tools/cli/scripts/build</include>
                 <include>tools/flows-adapter/build.sh</include>
               </includes>
               <excludes>
@@ -1082,7 +1095,7 @@
         <executions>
           <execution>
             <id>shell-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>

@@ -175,7 +175,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>package</phase>
+            <phase>${sbom.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

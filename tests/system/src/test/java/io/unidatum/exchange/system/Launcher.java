@@ -21,8 +21,8 @@ final class Launcher {
     }
 
     /**
-     * Prepares the distribution as {@code make run} does, so that each process starts in half the time, and returns its
-     * launcher.
+     * Prepares the distribution as {@code make build} does, so that each process starts in half the time, and returns
+     * its launcher.
      */
     static Path prepared() {
         try {
