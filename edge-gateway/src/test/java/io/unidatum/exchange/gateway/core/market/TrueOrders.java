@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /** The orders of one book as a state machine's snapshot lists them: bids and then asks, in matching priority. */
-public final class TrueOrders implements SnapshotMessageHandler {
+final class TrueOrders implements SnapshotMessageHandler {
     private final OrderStateDecoder order = new OrderStateDecoder();
     private final List<BookEntry> orders = new ArrayList<>();
     private final long instrumentId;
 
-    public TrueOrders(final long instrumentId) {
+    TrueOrders(final long instrumentId) {
         this.instrumentId = instrumentId;
     }
 
     /** Returns a client's book in the same form. */
-    public static List<BookEntry> of(final PublicBook book) {
+    static List<BookEntry> of(final PublicBook book) {
         return Stream.concat(
                         book.bids().stream()
                                 .map(each -> new BookEntry(Side.BUY, each.price(), each.id(), each.quantity())),
@@ -30,7 +30,7 @@ public final class TrueOrders implements SnapshotMessageHandler {
                 .toList();
     }
 
-    public List<BookEntry> orders() {
+    List<BookEntry> orders() {
         return orders;
     }
 
