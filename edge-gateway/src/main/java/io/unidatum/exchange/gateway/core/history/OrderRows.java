@@ -26,7 +26,7 @@ public final class OrderRows {
     private static final int MAX_FILLS = 20_000;
 
     /** The columns required by {@link #order}. */
-    public static final String COLUMNS = "order_id, account_id, created_at, " + OrderColumns.NAMES;
+    public static final String COLUMNS = "order_id, account_id, created_at, " + OrderColumnReader.NAMES;
 
     /** Callers append a WHERE clause. */
     static final String ORDERS = "SELECT " + COLUMNS + " FROM orders";
@@ -86,14 +86,14 @@ public final class OrderRows {
      * @throws SQLException if a column is missing.
      */
     public OrderRecord order(final ResultSet rows, final List<Fill> fills) throws SQLException {
-        final OrderSpec spec = OrderColumns.spec(rows);
+        final OrderSpec spec = OrderColumnReader.spec(rows);
         final Instrument instrument = instruments.find(spec.instrumentId());
         return new OrderRecord(
                 rows.getLong("order_id"),
                 rows.getLong("account_id"),
                 instrument == null ? null : instrument.symbol(),
                 spec,
-                OrderColumns.state(rows, spec),
+                OrderColumnReader.state(rows, spec),
                 fills,
                 epochNs(rows, "created_at"));
     }

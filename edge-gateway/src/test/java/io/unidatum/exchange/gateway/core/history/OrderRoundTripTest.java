@@ -170,10 +170,10 @@ class OrderRoundTripTest {
                 copy.write(spec, state);
 
                 try (ResultSet row =
-                        statement.executeQuery("SELECT " + OrderColumns.NAMES + " FROM " + OrderCopy.TABLE)) {
+                        statement.executeQuery("SELECT " + OrderColumnReader.NAMES + " FROM " + OrderCopy.TABLE)) {
                     assertThat(row.next()).isTrue();
-                    assertThat(OrderColumns.spec(row)).isEqualTo(spec);
-                    assertThat(OrderColumns.state(row, spec)).isEqualTo(state);
+                    assertThat(OrderColumnReader.spec(row)).isEqualTo(spec);
+                    assertThat(OrderColumnReader.state(row, spec)).isEqualTo(state);
                 }
             });
         }

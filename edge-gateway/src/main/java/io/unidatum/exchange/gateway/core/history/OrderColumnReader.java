@@ -19,14 +19,14 @@ import java.sql.SQLException;
  * Reads an order's terms and state from a row of {@code orders}. The ledger adapter's {@code OrderColumnWriter}
  * writes them. JDBC reads NULL as 0, which means that a term is not set. Stateless.
  */
-final class OrderColumns {
+final class OrderColumnReader {
     /** The columns that a query must select. */
     static final String NAMES = "instrument_id, side, order_type, time_in_force, self_trade_prevention, flags, price,"
             + " quantity, client_order_id, stop_price, display_quantity, expire_time, quote_amount, trailing_offset,"
             + " trailing_rate, linked_order_id, list_id, list_type, list_size, client_list_id, status, cancel_reason,"
             + " filled_quantity, filled_notional, fee, triggered_at, last_sequence, updated_at";
 
-    private OrderColumns() {}
+    private OrderColumnReader() {}
 
     static OrderSpec spec(final ResultSet row) throws SQLException {
         return OrderSpec.builder()
