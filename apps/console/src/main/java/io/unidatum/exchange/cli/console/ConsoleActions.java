@@ -30,25 +30,25 @@ final class ConsoleActions {
                             "What this person may do",
                             Stream.of(Role.values()).map(Role::word).toList())));
 
-    private final AdminRunner console;
+    private final AdminRunner runner;
     private final Ed25519Key key;
     private final InstantSource clock;
 
-    ConsoleActions(final AdminRunner console, final Ed25519Key key, final InstantSource clock) {
-        this.console = console;
+    ConsoleActions(final AdminRunner runner, final Ed25519Key key, final InstantSource clock) {
+        this.runner = runner;
         this.key = key;
         this.clock = clock;
     }
 
     List<ActionForm> forms() {
-        final List<ActionForm> forms = new ArrayList<>(console.forms());
+        final List<ActionForm> forms = new ArrayList<>(runner.forms());
         forms.add(INVITATION);
         return forms;
     }
 
     AdminRunner.Plan plan(final String action, final Map<String, String> values) {
         if (!action.equals(INVITE)) {
-            return console.plan(action, values);
+            return runner.plan(action, values);
         }
         final String name = name(values);
         final String roles = Role.words(roles(values));
@@ -62,7 +62,7 @@ final class ConsoleActions {
     /** Executes an action and returns its output. Secrets never appear in the first line. */
     String perform(final String action, final Map<String, String> values, final String by, final String second) {
         if (!action.equals(INVITE)) {
-            return console.perform(action, values, by, second);
+            return runner.perform(action, values, by, second);
         }
         final String token = new Invitation(name(values), roles(values), clock.millis()).sign(key);
         return name(values) + " is invited: hand over this link in person or encrypted\n#invitation=" + token;

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 
 /** Maps the methods and paths of the operators' API to their handlers. Thread safe. */
 final class ConsoleRoutes {
-    private final AdminRunner console;
+    private final AdminRunner runner;
     private final PeopleService people;
     private final ApprovalService approvals;
     private final AuditLog audit;
@@ -21,27 +21,27 @@ final class ConsoleRoutes {
     private final CustomerService customers;
 
     ConsoleRoutes(
-            final AdminRunner console,
+            final AdminRunner runner,
             final PeopleService people,
             final ApprovalService approvals,
             final AuditLog audit,
             final Overview overview) {
-        this.console = console;
+        this.runner = runner;
         this.people = people;
         this.approvals = approvals;
         this.audit = audit;
         this.overview = overview;
-        records = new Records(console::database);
-        customers = new CustomerService(console, records, audit);
+        records = new Records(runner::database);
+        customers = new CustomerService(runner, records, audit);
     }
 
     /** This process's health, in the form that all processes use. */
     ConsoleHealth health() {
-        final boolean isConnected = console.status().connected();
+        final boolean isConnected = runner.status().connected();
         return new ConsoleHealth(
                 "desk",
                 HealthStatus.upOrDegraded(isConnected),
-                isConnected ? "connected" : console.status().problem());
+                isConnected ? "connected" : runner.status().problem());
     }
 
     /** Returns the routes that need no authentication. */
@@ -60,7 +60,7 @@ final class ConsoleRoutes {
         routes.put("GET /api/people", people::list);
         routes.put("POST /api/people/dismiss", people::dismiss);
         routes.put("GET /api/overview", call -> overview.report());
-        routes.put("GET /api/markets", call -> console.read(AdminViews::markets));
+        routes.put("GET /api/markets", call -> runner.read(AdminViews::markets));
         routes.put("GET /api/last-day", call -> records.query(call.person(), List.of("last-day"), Map.of()));
         routes.put("GET /api/status", call -> records.status());
         routes.put("GET /api/search", customers::search);
@@ -69,7 +69,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/account/note", customers::addNote);
         routes.put("POST /api/account/name", customers::setName);
         routes.put("GET /api/checks", customers::checks);
-        routes.put("GET /api/withdrawals", call -> console.read(AdminViews::withdrawals));
+        routes.put("GET /api/withdrawals", call -> runner.read(AdminViews::withdrawals));
         routes.put("GET /api/approvals", this::approvals);
         routes.put(
                 "GET /api/audit",

@@ -37,12 +37,12 @@ final class CustomerService {
     private static final int MAX_WORDS = 10;
     private static final int MAX_NAME_LENGTH = 100;
 
-    private final AdminRunner console;
+    private final AdminRunner runner;
     private final Records records;
     private final AuditLog audit;
 
-    CustomerService(final AdminRunner console, final Records records, final AuditLog audit) {
-        this.console = console;
+    CustomerService(final AdminRunner runner, final Records records, final AuditLog audit) {
+        this.runner = runner;
         this.records = records;
         this.audit = audit;
     }
@@ -50,7 +50,7 @@ final class CustomerService {
     /** Searches by every kind of identifier. Without PostgreSQL, only account numbers and open order ids are found. */
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
-        final List<Map<String, Object>> hits = new ArrayList<>(console.read(state -> AdminViews.search(state, text)));
+        final List<Map<String, Object>> hits = new ArrayList<>(runner.read(state -> AdminViews.search(state, text)));
         final Map<String, Object> response = new HashMap<>(Map.of("hits", hits));
         auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
@@ -63,7 +63,7 @@ final class CustomerService {
         } catch (final RequestRefusal | UserError ex) {
             response.put("problem", ex.getMessage());
         }
-        response.put("accounts", console.read(state -> AdminViews.accounts(state, hits)));
+        response.put("accounts", runner.read(state -> AdminViews.accounts(state, hits)));
         return response;
     }
 
@@ -94,7 +94,7 @@ final class CustomerService {
 
     /** Returns the account's current state in the cluster. */
     Map<String, Object> account(final Call call) {
-        return console.read(state -> AdminViews.details(state, numberOf(call)));
+        return runner.read(state -> AdminViews.details(state, numberOf(call)));
     }
 
     /** Returns the requested lists of account history and owner details. */
@@ -116,8 +116,8 @@ final class CustomerService {
         require(call.person());
         final Map<String, Object> response =
                 new HashMap<>(records.query(call.person(), List.of("open-requests"), Map.of()));
-        response.put("checks", console.checks());
-        response.put("held", console.held());
+        response.put("checks", runner.checks());
+        response.put("held", runner.held());
         return response;
     }
 

@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /** Assembles and runs the services of the operators' page. Thread safe. */
 final class OperatorConsole implements AutoCloseable {
-    private final AdminRunner console;
+    private final AdminRunner runner;
     private final AuditLog audit;
     private final Overview overview;
     private final ConsoleServer server;
@@ -25,7 +25,7 @@ final class OperatorConsole implements AutoCloseable {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
         final PeopleFile file = new PeopleFile(folder.resolve("people.json"));
-        console = new AdminRunner(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
+        runner = new AdminRunner(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
         overview = new Overview(exchange.processes, new Alarms(exchange.prometheus));
         try {
             final PeopleService people = new PeopleService(
@@ -35,7 +35,7 @@ final class OperatorConsole implements AutoCloseable {
                     audit,
                     clock);
             final ApprovalService approvals = new ApprovalService(
-                    new ConsoleActions(console, exchange.key, clock),
+                    new ConsoleActions(runner, exchange.key, clock),
                     audit,
                     new FourEyesRule(rules.limits, audit, clock),
                     new PendingApprovals(folder.resolve("waiting.json"), clock));
@@ -44,10 +44,10 @@ final class OperatorConsole implements AutoCloseable {
                     address.port,
                     address.tls,
                     address.brand,
-                    new ConsoleRoutes(console, people, approvals, audit, overview),
+                    new ConsoleRoutes(runner, people, approvals, audit, overview),
                     people);
         } catch (final RuntimeException ex) {
-            CloseHelper.closeAll(overview, console, audit);
+            CloseHelper.closeAll(overview, runner, audit);
             throw ex;
         }
     }
@@ -73,6 +73,6 @@ final class OperatorConsole implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(server, overview, console, audit);
+        CloseHelper.closeAll(server, overview, runner, audit);
     }
 }
