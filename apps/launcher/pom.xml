@@ -36,11 +36,6 @@
       <artifactId>runtime</artifactId>
     </dependency>
     <dependency>
-      <!-- This module queries the ledger's tables. -->
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>ledger-schema</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>cluster-service</artifactId>
     </dependency>
@@ -75,11 +70,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>test-support</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
