@@ -204,21 +204,21 @@ public final class AmendOrderHandler implements CommandHandler {
 
         // Unless the order is only reduced, charge all of it to the amending key. Otherwise a key could bypass its
         // limit by amending orders placed with other keys.
-        final boolean keepsBudget = inPlace || isExempt(order, command);
-        final KeySpendingLimit budget =
-                keepsBudget ? order.budget : state.budgets.of(account, command.actor(), order.heldAsset());
+        final boolean keepsLimit = inPlace || isExempt(order, command);
+        final KeySpendingLimit spendingLimit =
+                keepsLimit ? order.spendingLimit : state.spendingLimits.of(account, command.actor(), order.heldAsset());
         // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
         // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
-        final boolean isUnbounded = budget != null && budget != order.budget && order.openEntry() != null;
-        if (isUnbounded || !KeySpendingLimit.covers(budget, budget == order.budget ? hold - holder.hold : hold, command.now())) {
+        final boolean isUnbounded = spendingLimit != null && spendingLimit != order.spendingLimit && order.openEntry() != null;
+        if (isUnbounded || !KeySpendingLimit.covers(spendingLimit, spendingLimit == order.spendingLimit ? hold - holder.hold : hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
         account.hold(order.heldAsset(), hold - holder.hold);
         account.countOrder(command.now());
         holder.hold(hold);
-        order.chargeTo(budget);
+        order.chargeTo(spendingLimit);
         if (order.linked != null) {
-            order.linked.chargeTo(budget);
+            order.linked.chargeTo(spendingLimit);
         }
         if (!inPlace && state.movesOrdersToLatestConnection() && state.connections.get(account, command.connectionId()) != null) {
             takeOver(order, command.connectionId());

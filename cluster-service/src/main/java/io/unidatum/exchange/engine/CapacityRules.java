@@ -50,7 +50,7 @@ public final class CapacityRules {
             case BALANCES -> state.accounts.balanceCount();
             case POSITIONS -> state.positions.size();
             case API_KEYS -> state.apiKeys.size();
-            case SPENDING_LIMITS -> state.budgets.size();
+            case SPENDING_LIMITS -> state.spendingLimits.size();
             case CONNECTIONS -> state.connections.size();
             case WITHDRAWALS -> state.withdrawals.size();
             case REQUESTS -> state.requests.size();

@@ -58,7 +58,7 @@ public final class CommandExecutor {
 
     /** Ends the events of a command or a scheduled action. */
     public void endEvents() {
-        state.budgets.announce(spendingEvents);
+        state.spendingLimits.announce(spendingEvents);
         framer.end();
     }
 

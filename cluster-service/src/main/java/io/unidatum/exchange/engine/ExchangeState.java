@@ -14,7 +14,7 @@ public final class ExchangeState extends VersionGates {
     public final ApiKeys apiKeys = new ApiKeys(barrier);
     public final OrderPool orderPool = new OrderPool();
     public final AccountOrderLists accountOrders = new AccountOrderLists(orderPool);
-    public final SpendingLimitRegistry budgets = new SpendingLimitRegistry(barrier, accountOrders);
+    public final SpendingLimitRegistry spendingLimits = new SpendingLimitRegistry(barrier, accountOrders);
     public final DepositRegistry deposits = new DepositRegistry();
     public final Withdrawals withdrawals = new Withdrawals(barrier);
     public final AccountPositions positions = new AccountPositions();

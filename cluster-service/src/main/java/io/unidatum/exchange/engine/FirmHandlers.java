@@ -31,7 +31,7 @@ public final class FirmHandlers {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (state.budgets.isLimited(master, command.actor())) {
+        if (state.spendingLimits.isLimited(master, command.actor())) {
             return RejectReason.SPENDING_LIMIT;
         }
         final Account named = state.accounts.ofFirm(master, naming.subAccount());
@@ -96,13 +96,13 @@ public final class FirmHandlers {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final KeySpendingLimit budget = state.budgets.of(master, command.actor(), asset);
-        if (!KeySpendingLimit.covers(budget, amount, command.now())) {
+        final KeySpendingLimit spendingLimit = state.spendingLimits.of(master, command.actor(), asset);
+        if (!KeySpendingLimit.covers(spendingLimit, amount, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
 
-        if (budget != null) {
-            budget.spend(amount, command.now());
+        if (spendingLimit != null) {
+            spendingLimit.spend(amount, command.now());
         }
         from.addAvailable(asset, -amount);
         to.addAvailable(asset, amount);

@@ -5,7 +5,7 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
 
 /**
  * An API key's spending limit and usage in one asset. Open orders reserve their entire hold, regardless of the period
- * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish the budget.
+ * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish it.
  */
 public final class KeySpendingLimit {
     public final long apiKeyId;
@@ -20,33 +20,33 @@ public final class KeySpendingLimit {
 
     public long resetTime;
 
-    /** The total hold of the open orders charged to this budget. */
+    /** The total hold of the open orders charged to this limit. */
     public long reserved;
 
     /** The reserved amount in the last event; -1 forces a new event. */
     public long announcedReserved;
 
-    /** Whether this budget is in the list of those modified by the current command. */
+    /** Whether this limit is in the list of those modified by the current command. */
     boolean isTouched;
 
     /**
-     * The number of the latest snapshot that no longer needs to copy this budget, either because it already has or
-     * because it began before the budget existed; see {@link SnapshotBarrier#number}.
+     * The number of the latest snapshot that no longer needs to copy this limit, either because it already has or
+     * because it began before the limit existed; see {@link SnapshotBarrier#number}.
      */
     public int snapshotNumber;
 
-    private final SpendingLimitRegistry budgets;
+    private final SpendingLimitRegistry registry;
 
-    KeySpendingLimit(final SpendingLimitRegistry budgets, final long apiKeyId, final Account account, final Asset asset) {
-        this.budgets = budgets;
+    KeySpendingLimit(final SpendingLimitRegistry registry, final long apiKeyId, final Account account, final Asset asset) {
+        this.registry = registry;
         this.apiKeyId = apiKeyId;
         this.account = account;
         this.asset = asset;
     }
 
-    /** Whether a budget allows an additional amount. A null budget is unlimited, and a decrease is always allowed. */
-    public static boolean covers(final KeySpendingLimit budget, final long more, final long now) {
-        return budget == null || more <= 0 || more <= budget.remaining(now);
+    /** Whether a limit allows an additional amount. Null stands for no limit, and a decrease is always allowed. */
+    public static boolean covers(final KeySpendingLimit limit, final long more, final long now) {
+        return limit == null || more <= 0 || more <= limit.remaining(now);
     }
 
     /** The unused amount; negative if the limit was lowered below the spent and reserved total. */
@@ -55,22 +55,22 @@ public final class KeySpendingLimit {
     }
 
     void reserve(final long more) {
-        budgets.barrier.preserve(this);
+        registry.barrier.preserve(this);
         reserved += more;
-        budgets.touch(this);
+        registry.touch(this);
     }
 
     public void spend(final long more, final long now) {
-        budgets.barrier.preserve(this);
+        registry.barrier.preserve(this);
         spent = Money.addSaturating(spentAt(now), more);
         resetTime = SpendingLimit.periodEnd(period, now);
         announcedReserved = -1;
-        budgets.touch(this);
+        registry.touch(this);
     }
 
     /** Changes the limit. The amount spent in the current period carries over to the new period. */
     public void set(final long newAmount, final SpendingPeriod newPeriod, final long now) {
-        budgets.barrier.preserve(this);
+        registry.barrier.preserve(this);
         amount = newAmount;
         period = newPeriod;
         spend(0, now);

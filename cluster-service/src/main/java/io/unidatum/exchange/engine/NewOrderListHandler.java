@@ -191,8 +191,8 @@ public final class NewOrderListHandler implements CommandHandler {
                 || lead.account.available(lead.heldAsset()) < second) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        return KeySpendingLimit.covers(acceptance.budgetOf(head, command), first, command.now())
-                        && KeySpendingLimit.covers(acceptance.budgetOf(lead, command), second, command.now())
+        return KeySpendingLimit.covers(acceptance.spendingLimitOf(head, command), first, command.now())
+                        && KeySpendingLimit.covers(acceptance.spendingLimitOf(lead, command), second, command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }

@@ -15,13 +15,13 @@ public final class OrderAcceptance {
     }
 
     /** Returns the spending limit that the command's order would be charged to, or null if there is none. */
-    KeySpendingLimit budgetOf(final EngineOrder order, final Command command) {
-        return state.budgets.of(order.account, command.actor(), order.heldAsset());
+    KeySpendingLimit spendingLimitOf(final EngineOrder order, final Command command) {
+        return state.spendingLimits.of(order.account, command.actor(), order.heldAsset());
     }
 
     /** Checks the order's hold against the spending limit of the command's API key. */
     RejectReason checkSpending(final EngineOrder order, final Command command) {
-        return KeySpendingLimit.covers(budgetOf(order, command), order.hold, command.now())
+        return KeySpendingLimit.covers(spendingLimitOf(order, command), order.hold, command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }
@@ -42,7 +42,7 @@ public final class OrderAcceptance {
 
     /** Charges an order to the spending limit of the command's API key. */
     void charge(final EngineOrder order, final Command command) {
-        order.chargeTo(budgetOf(order, command));
+        order.chargeTo(spendingLimitOf(order, command));
     }
 
     /** Gives a quote that a mass quote keeps the spending limit and the connection that a new one would get. */

@@ -87,7 +87,7 @@ final class OrderCapture implements SnapshotCapture.Scan {
         totals.onOrder(order);
 
         key.set(order.account.id, order.id);
-        if (order.budget != null) {
+        if (order.spendingLimit != null) {
             spending.writeOrder(output, order);
         }
         if (order.list != null) {

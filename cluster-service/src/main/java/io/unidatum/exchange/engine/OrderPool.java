@@ -79,7 +79,7 @@ public final class OrderPool {
     }
 
     public void release(final EngineOrder order) {
-        if (order.special | order.hasFills | order.budget != null | order.position != null) {
+        if (order.special | order.hasFills | order.spendingLimit != null | order.position != null) {
             clear(order);
         }
         if (recentCount < MAX_RECENT) {
@@ -99,7 +99,7 @@ public final class OrderPool {
             order.clearSpecial();
         }
         order.fills(0, 0, 0);
-        order.budget = null;
+        order.spendingLimit = null;
         order.position = null;
     }
 

@@ -73,13 +73,13 @@ final class QuoteRules {
 
     private boolean isCovered(
             final AccountPosition position, final Command command, final Asset asset, final long moreHeld) {
-        final KeySpendingLimit budget = state.budgets.of(position.account, command.actor(), asset);
+        final KeySpendingLimit spendingLimit = state.spendingLimits.of(position.account, command.actor(), asset);
         long more = moreHeld;
-        for (int i = 0; budget != null && i < position.quotes.size(); i++) {
+        for (int i = 0; spendingLimit != null && i < position.quotes.size(); i++) {
             final EngineOrder order = position.quotes.get(i);
-            more += order.heldAsset() == asset && order.budget != budget ? order.hold : 0;
+            more += order.heldAsset() == asset && order.spendingLimit != spendingLimit ? order.hold : 0;
         }
-        return KeySpendingLimit.covers(budget, more, command.now());
+        return KeySpendingLimit.covers(spendingLimit, more, command.now());
     }
 
     /** Computes the net change in open quantity and hold per side. Returns false if a hold exceeds 63 bits. */

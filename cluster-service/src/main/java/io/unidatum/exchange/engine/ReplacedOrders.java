@@ -82,10 +82,10 @@ final class ReplacedOrders {
     }
 
     /** The amount of a spending limit that the cancellation would release. */
-    long released(final KeySpendingLimit budget) {
-        long sum = survivor != null && survivor.budget == budget ? releasedBySurvivor : 0;
+    long released(final KeySpendingLimit spendingLimit) {
+        long sum = survivor != null && survivor.spendingLimit == spendingLimit ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
-            sum += orders[i].budget == budget ? orders[i].hold : 0;
+            sum += orders[i].spendingLimit == spendingLimit ? orders[i].hold : 0;
         }
         return sum;
     }

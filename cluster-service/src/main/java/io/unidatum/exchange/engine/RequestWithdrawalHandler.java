@@ -47,12 +47,12 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final KeySpendingLimit budget = state.budgets.of(account, command.actor(), asset);
-        if (!KeySpendingLimit.covers(budget, amount + rules.fee(), command.now())) {
+        final KeySpendingLimit spendingLimit = state.spendingLimits.of(account, command.actor(), asset);
+        if (!KeySpendingLimit.covers(spendingLimit, amount + rules.fee(), command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
-        if (budget != null) {
-            budget.spend(amount + rules.fee(), command.now());
+        if (spendingLimit != null) {
+            spendingLimit.spend(amount + rules.fee(), command.now());
         }
         final Withdrawal withdrawal = new Withdrawal(
                 state.withdrawals.nextId++,

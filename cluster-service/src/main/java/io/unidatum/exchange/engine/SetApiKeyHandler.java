@@ -67,7 +67,7 @@ public final class SetApiKeyHandler implements CommandHandler {
                 networks);
         state.apiKeys.set(account, key);
         events.apiKeyChanged(account, key);
-        if (state.budgets.countOf(key.id()) != 0
+        if (state.spendingLimits.countOf(key.id()) != 0
                 && before.generation() != key.generation()
                 && command.role() == Role.ACCOUNTS) {
             // The accounts service reuses the id of a retired key for a new one, which must not inherit its limits. An

@@ -36,7 +36,7 @@ public final class SetSpendingLimitHandler implements CommandHandler {
     }
 
     void lift(final Account account, final long apiKeyId) {
-        state.budgets.lift(account, apiKeyId);
+        state.spendingLimits.lift(account, apiKeyId);
         events.limitChanged(account, apiKeyId, null);
     }
 
@@ -45,8 +45,8 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        final KeySpendingLimit present = state.budgets.find(apiKeyId, asset);
-        if (decoder.amount() < 0 || present == null && state.budgets.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
+        final KeySpendingLimit present = state.spendingLimits.find(apiKeyId, asset);
+        if (decoder.amount() < 0 || present == null && state.spendingLimits.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;
         }
         final RejectReason room = present == null
@@ -55,9 +55,9 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final KeySpendingLimit budget = present == null ? state.budgets.create(account, apiKeyId, asset) : present;
-        budget.set(decoder.amount(), period, command.now());
-        events.limitChanged(account, apiKeyId, budget);
+        final KeySpendingLimit spendingLimit = present == null ? state.spendingLimits.create(account, apiKeyId, asset) : present;
+        spendingLimit.set(decoder.amount(), period, command.now());
+        events.limitChanged(account, apiKeyId, spendingLimit);
         return RejectReason.NONE;
     }
 }

@@ -15,7 +15,7 @@ public final class SnapshotBarrier {
 
         void preserve(Sender sender);
 
-        void preserve(KeySpendingLimit budget);
+        void preserve(KeySpendingLimit limit);
 
         void preserveApiKey(long id);
 
@@ -57,9 +57,9 @@ public final class SnapshotBarrier {
         return sender;
     }
 
-    public void preserve(final KeySpendingLimit budget) {
+    public void preserve(final KeySpendingLimit limit) {
         if (capture != null) {
-            capture.preserve(budget);
+            capture.preserve(limit);
         }
     }
 

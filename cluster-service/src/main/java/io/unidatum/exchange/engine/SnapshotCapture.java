@@ -59,8 +59,8 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
         scans.add(requests);
         scans.add(apiKeys);
         scans.add(withdrawalDays);
-        if (state.budgets.size() != 0) {
-            scans.add(new SortedMapCapture<>(state.apiKeys.byId(), this::copyBudgets));
+        if (state.spendingLimits.size() != 0) {
+            scans.add(new SortedMapCapture<>(state.apiKeys.byId(), this::copySpendingLimits));
         }
         scans.add(scanOf(state.senders.sorted().iterator(), this::preserve));
         scans.add(accounts);
@@ -109,11 +109,11 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
     }
 
     @Override
-    public void preserve(final KeySpendingLimit budget) {
-        if (budget.snapshotNumber != state.barrier.number) {
-            budget.snapshotNumber = state.barrier.number;
-            key.set(budget.apiKeyId, budget.asset.id);
-            spending.writeLimit(output, budget);
+    public void preserve(final KeySpendingLimit limit) {
+        if (limit.snapshotNumber != state.barrier.number) {
+            limit.snapshotNumber = state.barrier.number;
+            key.set(limit.apiKeyId, limit.asset.id);
+            spending.writeLimit(output, limit);
         }
     }
 
@@ -130,9 +130,9 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
         registries.apiKey(apiKey);
     }
 
-    private void copyBudgets(final long id, final ApiKeys.ApiKey apiKey) {
-        for (final KeySpendingLimit budget : state.budgets.ofKey(id)) {
-            preserve(budget);
+    private void copySpendingLimits(final long id, final ApiKeys.ApiKey apiKey) {
+        for (final KeySpendingLimit limit : state.spendingLimits.ofKey(id)) {
+            preserve(limit);
         }
     }
 

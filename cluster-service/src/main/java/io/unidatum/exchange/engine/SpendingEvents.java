@@ -18,29 +18,29 @@ public final class SpendingEvents implements SpendingLimitRegistry.Listener {
         this.origin = origin;
     }
 
-    /** Writes a key's new limit. A null budget means that all of its limits were removed. */
-    public void limitChanged(final Account account, final long apiKeyId, final KeySpendingLimit budget) {
+    /** Writes a key's new limit. Null means that all of its limits were removed. */
+    public void limitChanged(final Account account, final long apiKeyId, final KeySpendingLimit limit) {
         limitChanged
                 .wrapAndApplyHeader(framer.buffer(), next(SpendingLimitChangedEncoder.BLOCK_LENGTH), header)
                 .account(account.id)
                 .accountSequence(account.nextSequence())
                 .apiKeyId(apiKeyId)
-                .amount(budget == null ? 0 : budget.amount)
-                .assetId(budget == null ? 0 : budget.asset.id)
-                .period(budget == null ? SpendingPeriod.NULL_VAL : budget.period);
+                .amount(limit == null ? 0 : limit.amount)
+                .assetId(limit == null ? 0 : limit.asset.id)
+                .period(limit == null ? SpendingPeriod.NULL_VAL : limit.period);
         origin.write(limitChanged.origin());
     }
 
     @Override
-    public void changed(final KeySpendingLimit budget) {
+    public void changed(final KeySpendingLimit limit) {
         changed.wrapAndApplyHeader(framer.buffer(), next(SpendingChangedEncoder.BLOCK_LENGTH), header)
-                .apiKeyId(budget.apiKeyId)
-                .amount(budget.amount)
-                .spent(budget.spent)
-                .reserved(budget.reserved)
-                .resetTime(budget.resetTime)
-                .assetId(budget.asset.id)
-                .period(budget.period);
+                .apiKeyId(limit.apiKeyId)
+                .amount(limit.amount)
+                .spent(limit.spent)
+                .reserved(limit.reserved)
+                .resetTime(limit.resetTime)
+                .assetId(limit.asset.id)
+                .period(limit.period);
     }
 
     private int next(final int blockLength) {

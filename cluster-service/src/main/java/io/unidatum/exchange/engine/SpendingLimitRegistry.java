@@ -9,13 +9,13 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the spending limits of all API keys, and tracks those modified by the current command. */
 public final class SpendingLimitRegistry {
-    /** Receives the budgets that a command has changed. */
+    /** Receives the limits that a command has changed. */
     public interface Listener {
-        void changed(KeySpendingLimit budget);
+        void changed(KeySpendingLimit limit);
     }
 
     private static final Comparator<KeySpendingLimit> BY_KEY_AND_ASSET =
-            Comparator.<KeySpendingLimit>comparingLong(budget -> budget.apiKeyId).thenComparingInt(budget -> budget.asset.id);
+            Comparator.<KeySpendingLimit>comparingLong(limit -> limit.apiKeyId).thenComparingInt(limit -> limit.asset.id);
     private static final KeySpendingLimit[] NONE = {};
 
     private final Long2ObjectHashMap<KeySpendingLimit[]> byKey = new Long2ObjectHashMap<>();
@@ -23,7 +23,7 @@ public final class SpendingLimitRegistry {
     private final AccountOrderLists accountOrders;
     final SnapshotBarrier barrier;
 
-    /** A zero budget for assets in which a limited key has no limit. Nothing is ever charged to it. */
+    /** A zero limit for assets in which a limited key has no limit. Nothing is ever charged to it. */
     private final KeySpendingLimit empty = new KeySpendingLimit(this, 0, null, null);
 
     private int size;
@@ -33,13 +33,13 @@ public final class SpendingLimitRegistry {
         this.barrier = barrier;
     }
 
-    /** Returns the budget that a key's spending of an asset is charged to, or null if the key is unlimited. */
+    /** Returns the limit that a key's spending of an asset is charged to, or null if the key is unlimited. */
     public KeySpendingLimit of(final Account account, final long apiKeyId, final Asset asset) {
         if (!isLimited(account, apiKeyId)) {
             return null;
         }
-        final KeySpendingLimit budget = find(apiKeyId, asset);
-        return budget == null ? empty : budget;
+        final KeySpendingLimit limit = find(apiKeyId, asset);
+        return limit == null ? empty : limit;
     }
 
     /** Whether a key of this account has any spending limit. */
@@ -47,11 +47,11 @@ public final class SpendingLimitRegistry {
         return account.spendingLimitCount != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
     }
 
-    /** Returns the key's budget for an asset, or null if it has none. */
+    /** Returns the key's limit for an asset, or null if it has none. */
     public KeySpendingLimit find(final long apiKeyId, final Asset asset) {
-        for (final KeySpendingLimit budget : ofKey(apiKeyId)) {
-            if (budget.asset == asset) {
-                return budget;
+        for (final KeySpendingLimit limit : ofKey(apiKeyId)) {
+            if (limit.asset == asset) {
+                return limit;
             }
         }
         return null;
@@ -67,12 +67,12 @@ public final class SpendingLimitRegistry {
 
     public KeySpendingLimit create(final Account account, final long apiKeyId, final Asset asset) {
         final KeySpendingLimit[] before = ofKey(apiKeyId);
-        final KeySpendingLimit budget = new KeySpendingLimit(this, apiKeyId, account, asset);
-        budget.snapshotNumber = barrier.number;
-        byKey.put(apiKeyId, ArrayUtil.add(before, budget));
+        final KeySpendingLimit limit = new KeySpendingLimit(this, apiKeyId, account, asset);
+        limit.snapshotNumber = barrier.number;
+        byKey.put(apiKeyId, ArrayUtil.add(before, limit));
         account.spendingLimitCount++;
         size++;
-        return budget;
+        return limit;
     }
 
     /** Removes all of a key's limits and detaches its open orders from them. */
@@ -81,27 +81,27 @@ public final class SpendingLimitRegistry {
         if (own == null) {
             return;
         }
-        for (final KeySpendingLimit budget : own) {
-            barrier.preserve(budget);
+        for (final KeySpendingLimit limit : own) {
+            barrier.preserve(limit);
         }
         account.spendingLimitCount -= own.length;
         size -= own.length;
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
-            if (order.budget != null && order.budget.apiKeyId == apiKeyId) {
+            if (order.spendingLimit != null && order.spendingLimit.apiKeyId == apiKeyId) {
                 barrier.preserve(order);
-                order.budget = null;
+                order.spendingLimit = null;
             }
         }
     }
 
-    void touch(final KeySpendingLimit budget) {
-        if (!budget.isTouched) {
-            budget.isTouched = true;
-            touched.add(budget);
+    void touch(final KeySpendingLimit limit) {
+        if (!limit.isTouched) {
+            limit.isTouched = true;
+            touched.add(limit);
         }
     }
 
-    /** Passes each changed budget to the listener. Called at the end of a command. */
+    /** Passes each changed limit to the listener. Called at the end of a command. */
     public void announce(final Listener listener) {
         if (!touched.isEmpty()) {
             announceTouched(listener);
@@ -111,17 +111,17 @@ public final class SpendingLimitRegistry {
     private void announceTouched(final Listener listener) {
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
-            final KeySpendingLimit budget = touched.get(i);
-            budget.isTouched = false;
-            if (budget.reserved != budget.announcedReserved) {
-                budget.announcedReserved = budget.reserved;
-                listener.changed(budget);
+            final KeySpendingLimit limit = touched.get(i);
+            limit.isTouched = false;
+            if (limit.reserved != limit.announcedReserved) {
+                limit.announcedReserved = limit.reserved;
+                listener.changed(limit);
             }
         }
         touched.clear();
     }
 
-    /** Returns a new list of all budgets, sorted by key and asset. */
+    /** Returns a new list of all limits, sorted by key and asset. */
     public List<KeySpendingLimit> sorted() {
         return byKey.values().stream()
                 .flatMap(Arrays::stream)

@@ -20,21 +20,21 @@ final class SpendingSnapshot {
     }
 
     void write(final SnapshotOutput output, final List<Account> accounts) {
-        state.budgets.sorted().forEach(budget -> writeLimit(output, budget));
+        state.spendingLimits.sorted().forEach(spendingLimit -> writeLimit(output, spendingLimit));
         accounts.stream()
                 .filter(account -> account.spendingLimitCount != 0)
                 .forEach(account -> writeOrders(output, account));
     }
 
-    void writeLimit(final SnapshotOutput output, final KeySpendingLimit budget) {
+    void writeLimit(final SnapshotOutput output, final KeySpendingLimit spendingLimit) {
         limits.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .apiKeyId(budget.apiKeyId)
-                .amount(budget.amount)
-                .spent(budget.spent)
-                .reserved(budget.reserved)
-                .resetTime(budget.resetTime)
-                .assetId(budget.asset.id)
-                .period(budget.period);
+                .apiKeyId(spendingLimit.apiKeyId)
+                .amount(spendingLimit.amount)
+                .spent(spendingLimit.spent)
+                .reserved(spendingLimit.reserved)
+                .resetTime(spendingLimit.resetTime)
+                .assetId(spendingLimit.asset.id)
+                .period(spendingLimit.period);
         output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
     }
 
@@ -42,7 +42,7 @@ final class SpendingSnapshot {
         for (EngineOrder order = state.accountOrders.first(account);
                 order != null;
                 order = state.accountOrders.next(order)) {
-            if (order.budget != null) {
+            if (order.spendingLimit != null) {
                 writeOrder(output, order);
             }
         }
@@ -51,7 +51,7 @@ final class SpendingSnapshot {
     void writeOrder(final SnapshotOutput output, final EngineOrder order) {
         orders.wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .orderId(order.id)
-                .apiKeyId(order.budget.apiKeyId);
+                .apiKeyId(order.spendingLimit.apiKeyId);
         output.emit(ChargedOrderStateEncoder.BLOCK_LENGTH);
     }
 
@@ -60,20 +60,20 @@ final class SpendingSnapshot {
         final ApiKeys.ApiKey key = state.apiKeys.get(limit.apiKeyId());
         final Asset asset = state.assets.get(limit.assetId());
         SnapshotReader.check(key != null && asset != null, "a spending limit refers to an unknown key or asset");
-        final KeySpendingLimit budget = state.budgets.create(state.accounts.get(key.account()), key.id(), asset);
-        budget.amount = limit.amount();
-        budget.period = limit.period();
-        budget.spent = limit.spent();
-        budget.resetTime = limit.resetTime();
-        budget.reserved = limit.reserved();
-        budget.announcedReserved = limit.reserved();
+        final KeySpendingLimit spendingLimit = state.spendingLimits.create(state.accounts.get(key.account()), key.id(), asset);
+        spendingLimit.amount = limit.amount();
+        spendingLimit.period = limit.period();
+        spendingLimit.spent = limit.spent();
+        spendingLimit.resetTime = limit.resetTime();
+        spendingLimit.reserved = limit.reserved();
+        spendingLimit.announcedReserved = limit.reserved();
     }
 
     void readOrder(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
         charged.wrap(buffer, block, blockLength, version);
         final EngineOrder order = state.openOrders.get(charged.orderId());
         SnapshotReader.check(order != null, "a spending limit is charged with an unknown order");
-        order.budget = state.budgets.find(charged.apiKeyId(), order.heldAsset());
-        SnapshotReader.check(order.budget != null, "an order is charged to an unknown spending limit");
+        order.spendingLimit = state.spendingLimits.find(charged.apiKeyId(), order.heldAsset());
+        SnapshotReader.check(order.spendingLimit != null, "an order is charged to an unknown spending limit");
     }
 }

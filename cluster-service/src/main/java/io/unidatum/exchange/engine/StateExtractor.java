@@ -127,8 +127,8 @@ public final class StateExtractor {
         for (int i = 0; i < account.apiKeyCount; i++) {
             final long id = account.apiKeyIds[i];
             registries.apiKey(state.apiKeys.get(id));
-            for (final KeySpendingLimit budget : state.budgets.ofKey(id)) {
-                new SpendingSnapshot(state).writeLimit(output, budget);
+            for (final KeySpendingLimit spendingLimit : state.spendingLimits.ofKey(id)) {
+                new SpendingSnapshot(state).writeLimit(output, spendingLimit);
             }
         }
     }

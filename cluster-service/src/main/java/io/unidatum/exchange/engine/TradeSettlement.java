@@ -204,8 +204,8 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
         final long hold = order.holdAfterFill();
         final long released = order.hold - hold;
         order.hold(hold);
-        if (order.budget != null) {
-            order.budget.spend(order.isBuy() ? notional + orderFee : quantity, state.time);
+        if (order.spendingLimit != null) {
+            order.spendingLimit.spend(order.isBuy() ? notional + orderFee : quantity, state.time);
         }
         if (order.isBuy()) {
             account.takeHeld(quote, released);

@@ -34,7 +34,7 @@ public abstract class TradingOrder extends BookOrder {
     /** This order's share of the account's held balance. After acceptance, change it only via {@link #hold(long)}. */
     public long hold;
     /** The spending limit that this order is charged to, or null. */
-    public KeySpendingLimit budget;
+    public KeySpendingLimit spendingLimit;
     /** Bits of {@link OrderFlag}. */
     public int flags;
     /** Whether the order is in {@link OpenOrders}. */
@@ -75,18 +75,18 @@ public abstract class TradingOrder extends BookOrder {
     }
 
     public final void hold(final long newHold) {
-        if (budget != null) {
-            budget.reserve(newHold - hold);
+        if (spendingLimit != null) {
+            spendingLimit.reserve(newHold - hold);
         }
         hold = newHold;
     }
 
     /** Charges the hold and future fills to another spending limit, or to none if it is null. */
     public final void chargeTo(final KeySpendingLimit other) {
-        if (budget != null) {
-            budget.reserve(-hold);
+        if (spendingLimit != null) {
+            spendingLimit.reserve(-hold);
         }
-        budget = other;
+        spendingLimit = other;
         if (other != null) {
             other.reserve(hold);
         }
