@@ -30,6 +30,16 @@ final class MovedClasses {
     /** A top-level class of the exchange as class files spell it. The name of a nested class begins with one. */
     private static final Pattern NAME = Pattern.compile("io/unidatum/exchange/[\\w/]+");
 
+    /**
+     * Helpers that version 0.3.0 has in the product's packages. Those in the benchmarks' jar go back there, because
+     * that version hides what they use from other packages, or starts its own class of that name.
+     */
+    private static final Set<String> FORMER_HELPERS = Set.of(
+            "io/unidatum/exchange/ledger/FrameStore",
+            "io/unidatum/exchange/ledger/StepTimes",
+            "io/unidatum/exchange/node/BenchmarkNode",
+            "io/unidatum/exchange/node/FreePorts");
+
     private static final int MAGIC_AND_VERSION_LENGTH = 8;
     private static final int TAG_TEXT = 1;
     private static final int TAG_LONG = 5;
@@ -41,7 +51,7 @@ final class MovedClasses {
     /**
      * Creates a translation between two sets of classes.
      *
-     * @param own the classes of the benchmarks' jar, which keep their names.
+     * @param own the classes of the benchmarks' jar, which keep their names unless they are former helpers.
      * @param other the classes of the other build.
      */
     MovedClasses(final Set<String> own, final Set<String> other) {
@@ -56,8 +66,9 @@ final class MovedClasses {
                 ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(copy))) {
             for (final ZipEntry entry : Collections.list(in.entries())) {
                 final byte[] content = in.getInputStream(entry).readAllBytes();
-                out.putNextEntry(new ZipEntry(entry.getName()));
-                out.write(entry.getName().endsWith(SUFFIX) ? moved.rewrite(content) : content);
+                final boolean isClass = entry.getName().endsWith(SUFFIX);
+                out.putNextEntry(new ZipEntry(isClass ? moved.translate(entry.getName()) : entry.getName()));
+                out.write(isClass ? moved.rewrite(content) : content);
             }
         }
     }
@@ -68,10 +79,18 @@ final class MovedClasses {
     }
 
     private String counterpart(final String name) {
-        if (own.contains(name) || other.contains(name)) {
+        if (other.contains(name)) {
             return name;
         }
         final String ending = name.substring(name.lastIndexOf('/'));
+        for (final String helper : FORMER_HELPERS) {
+            if (helper.endsWith(ending) && other.contains(helper)) {
+                return helper;
+            }
+        }
+        if (own.contains(name)) {
+            return name;
+        }
         return other.stream()
                 .filter(candidate -> candidate.endsWith(ending))
                 .max(Comparator.comparingInt(candidate -> Arrays.mismatch(name.toCharArray(), candidate.toCharArray())))

@@ -37,6 +37,14 @@ class MovedClassesTest {
     }
 
     @Test
+    void shouldPutAFormerHelperBackIntoTheProductsPackage() {
+        final String helper = ROOT + "benchmarks/ledger/FrameStore";
+        final MovedClasses moved = new MovedClasses(Set.of(helper), Set.of(ROOT + "ledger/FrameStore"));
+
+        assertThat(moved.translate(helper + "$Feed.class")).isEqualTo(ROOT + "ledger/FrameStore$Feed.class");
+    }
+
+    @Test
     void shouldWriteAJarThatUsesTheOtherBuildsClasses() throws IOException, ReflectiveOperationException {
         final Path programs = jar("programs.jar", ROOT + "benchmarks/TurnResults", classFile(TurnResults.class));
         final Path other = jar("other.jar", ROOT + "former/Figure", new byte[0]);

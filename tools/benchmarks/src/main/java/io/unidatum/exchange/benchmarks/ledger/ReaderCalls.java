@@ -12,15 +12,17 @@ import java.util.List;
 
 /**
  * The two calls of a journal reader whose signatures changed with encoding version 11. A benchmark that runs on the
- * jars of an earlier build reaches that build's forms by reflection.
+ * jars of an earlier build reaches that build's forms by reflection. The class is public because {@link FrameStore} has
+ * another package there.
  */
-final class ReaderCalls {
+public final class ReaderCalls {
     private static final boolean IS_EARLIER_BUILD = EncodingVersions.LAST < EncodingVersions.GROUPS;
     private static final MethodHandle EARLIER_FRAME_END = IS_EARLIER_BUILD ? findEarlierFrameEnd() : null;
 
     private ReaderCalls() {}
 
-    static void endFrame(
+    /** Tells a handler that a frame has ended. */
+    public static void endFrame(
             final JournalHandler handler, final FrameReader frame, final long position, final long chainHash) {
         if (!IS_EARLIER_BUILD) {
             handler.onFrameEnd(frame.lastSequence(), position, chainHash);
@@ -34,7 +36,7 @@ final class ReaderCalls {
     }
 
     /** Returns the status of a healthy reader. */
-    static JournalReaderStatus connected(final JournalPoint point) {
+    public static JournalReaderStatus connected(final JournalPoint point) {
         if (!IS_EARLIER_BUILD) {
             return new JournalReaderStatus(true, true, false, List.of(0), point, 0, 0, null, "");
         }
