@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Maps an order's terms and state to the columns of its row. A term that is not set is stored as NULL. The gateway's
- * {@code OrderColumns} reads them back. Stateless.
+ * {@code OrderColumnReader} reads them back. Stateless.
  */
 final class OrderColumnWriter {
     /** The columns, in the order in which {@link #write} writes them. */

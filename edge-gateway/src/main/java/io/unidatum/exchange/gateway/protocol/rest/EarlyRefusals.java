@@ -28,9 +28,9 @@ import io.vertx.core.net.SocketAddress;
  * Refuses excess orders before they reach the router. There, a refusal costs the event loop nearly as much as an order,
  * so refusals would displace the orders that the exchange can take.
  *
- * <p>This is only a shortcut for a program's plain {@code POST /api/v1/orders}: {@link OrderAdmission} still decides, and
- * the response is the one that {@link RestVerticle} would send. These refusals are counted in the metrics, but neither
- * traced nor logged. Thread safe.
+ * <p>This is only a shortcut for a program's plain {@code POST /api/v1/orders}: {@link OrderAdmission} still decides,
+ * and the response is the one that {@link RestVerticle} would send. These refusals are counted in the metrics, but
+ * neither traced nor logged. Thread safe.
  */
 final class EarlyRefusals {
     private static final String PATH = "/api/v1/orders";
