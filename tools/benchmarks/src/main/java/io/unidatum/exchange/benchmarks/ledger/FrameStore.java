@@ -5,7 +5,6 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.engine.JournalSink;
-import io.unidatum.exchange.ledger.JournalSource;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
 import java.nio.ByteBuffer;
@@ -18,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * An off-heap, in-memory journal with the same read interface as the archive. One thread appends and one reads, from
  * the start or from a previous position. Frames can be withheld from the reader.
  */
-public final class FrameStore implements JournalSource, JournalSink {
+public final class FrameStore implements JournalSink {
     private static final int CHUNK_LENGTH = 1 << 26;
     /** The size of a frame's prefix: its length, and the sequence, position and chain hash after the frame. */
     private static final int PREFIX = 4 + 3 * Long.BYTES + 4;
@@ -38,7 +37,7 @@ public final class FrameStore implements JournalSource, JournalSink {
 
     /** Starts a ledger adapter that reads from this store. */
     public LedgerAdapter launch(final LedgerContext context, final StepTimes steps) {
-        return LedgerAdapter.launch(context, this, steps);
+        return LedgerHooks.launch(context, this, steps);
     }
 
     @Override
@@ -80,16 +79,17 @@ public final class FrameStore implements JournalSource, JournalSink {
         visible = frames;
     }
 
-    @Override
-    public Feed open(final JournalPoint startAfter, final JournalHandler handler) {
-        return new StoreFeed(startAfter, handler);
+    /** Starts reading after a point. */
+    Feed open(final JournalPoint startAfter, final JournalHandler handler) {
+        return new Feed(startAfter, handler);
     }
 
     private UnsafeBuffer last() {
         return chunks.get(chunks.size() - 1);
     }
 
-    private final class StoreFeed implements Feed {
+    /** An open reader, which one thread polls. */
+    final class Feed {
         private final JournalHandler handler;
         private final FrameReader frame = new FrameReader();
         private final long startSequence;
@@ -98,14 +98,13 @@ public final class FrameStore implements JournalSource, JournalSink {
         private int offset;
         private long read;
 
-        private StoreFeed(final JournalPoint startAfter, final JournalHandler handler) {
+        private Feed(final JournalPoint startAfter, final JournalHandler handler) {
             this.handler = handler;
             startSequence = startAfter.sequence();
             status = ReaderCalls.connected(startAfter);
         }
 
-        @Override
-        public int poll() {
+        int poll() {
             int work = 0;
             while (work < FRAMES_PER_POLL && read < visible) {
                 UnsafeBuffer buffer = chunks.get(chunk);
@@ -127,12 +126,8 @@ public final class FrameStore implements JournalSource, JournalSink {
             return work;
         }
 
-        @Override
-        public JournalReaderStatus status() {
+        JournalReaderStatus status() {
             return status;
         }
-
-        @Override
-        public void close() {}
     }
 }

@@ -1,6 +1,5 @@
 /**
  * Measures what it costs to write the journal to PostgreSQL: {@code bench NAME=ledger}. {@code LedgerProgram} starts a
- * {@code MeasuredLedgerProgram} on the jars of each build, and {@code FlowRun} takes the figures of one flow. Helpers
- * that need package-private access are in the ledger adapter's {@code ledger} package.
+ * {@code MeasuredLedgerProgram} on the jars of each build, and {@code FlowRun} takes the figures of one flow.
  */
 package io.unidatum.exchange.benchmarks.ledger;
