@@ -3,6 +3,7 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ class BuildScriptTest {
     void createCheckout() throws IOException {
         Files.createDirectories(root.resolve(SCRIPTS));
         for (final String name : List.of("build", "progress.awk")) {
-            Files.copy(Path.of("../..", SCRIPTS, name), root.resolve(SCRIPTS + name), StandardCopyOption.COPY_ATTRIBUTES);
+            final String script = SCRIPTS + name;
+            Files.copy(Repository.file(script), root.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
         assertThat(write("mvnw", MAVEN).toFile().setExecutable(true)).isTrue();
         Files.createDirectories(root.resolve("target"));
