@@ -26,7 +26,7 @@ public abstract class AcceptedOrder extends TradingOrder {
         super(number);
     }
 
-    /** Prefetches all fields that placing an order writes; see {@link Lookahead}. */
+    /** Prefetches all fields that placing an order writes; see {@code Lookahead}. */
     public final long touchAll() {
         // With references of either size, these fields are less than a cache line apart.
         return (isResting() ? 1 : 0)

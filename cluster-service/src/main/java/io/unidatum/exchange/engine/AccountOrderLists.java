@@ -72,7 +72,7 @@ public final class AccountOrderLists {
         orders.forEach(this::append);
     }
 
-    /** Prefetches an order's links; see {@link Lookahead}. */
+    /** Prefetches an order's links; see {@code Lookahead}. */
     long touch(final EngineOrder order) {
         return predecessor(order.number) < links.length ? links[predecessor(order.number)] : 0;
     }

@@ -48,7 +48,7 @@ public abstract class Balances {
         return !isZero(table, find(asset));
     }
 
-    /** Prefetches the first, middle and last word of the table; see {@link Lookahead}. */
+    /** Prefetches the first, middle and last word of the table; see {@code Lookahead}. */
     public final long touchBalances() {
         final long[] words = table;
         return words[0] + words[words.length >> 1] + words[words.length - 1];

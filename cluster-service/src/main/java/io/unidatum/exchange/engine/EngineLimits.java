@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine;
 
 /**
  * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node with
- * other limits would diverge from its peers. Operators set the configurable limits; see {@link CapacityRules}.
+ * other limits would diverge from its peers. Operators set the configurable limits; see {@code CapacityRules}.
  */
 public final class EngineLimits {
     /** The maximum time by which a command's validUntil may be ahead of cluster time. */

@@ -58,7 +58,7 @@ public final class HashIndex {
         return (int) slots[slot(place >>> LANE_BITS, laneOf(place))];
     }
 
-    /** Prefetches the control word of a hash; see {@link Lookahead}. */
+    /** Prefetches the control word of a hash; see {@code Lookahead}. */
     public long touch(final long hash) {
         return controls[(int) hash & mask];
     }

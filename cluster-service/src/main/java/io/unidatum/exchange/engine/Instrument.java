@@ -64,7 +64,7 @@ public final class Instrument implements Timed {
     public long lowestTraded = Long.MAX_VALUE;
 
     public long highestTraded;
-    /** Whether this instrument is queued to have its triggered orders executed; see {@link TriggerCascade}. */
+    /** Whether this instrument is queued to have its triggered orders executed; see {@code TriggerCascade}. */
     public boolean inCascade;
 
     public Instrument nextInCascade;
@@ -194,7 +194,7 @@ public final class Instrument implements Timed {
         highestTraded = Math.max(highestTraded, ticks);
     }
 
-    /** Prefetches this instrument's fields; see {@link Lookahead}. */
+    /** Prefetches this instrument's fields; see {@code Lookahead}. */
     public long touch() {
         return tickSize + collarReference + (isRestricted ? 1 : 0) + (triggers == null ? 1 : 0);
     }

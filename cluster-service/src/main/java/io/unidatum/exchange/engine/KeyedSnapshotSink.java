@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the messages of a snapshot out of order. A stable sort by key, followed by a {@link SnapshotTrailer}, turns
+ * Receives the messages of a snapshot out of order. A stable sort by key, followed by a {@code SnapshotTrailer}, turns
  * them into the snapshot.
  */
 @FunctionalInterface

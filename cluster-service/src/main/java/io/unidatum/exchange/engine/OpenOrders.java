@@ -47,17 +47,17 @@ public final class OpenOrders {
         return clientOrderId.isEmpty() ? null : barrier.preserve(byClientId.find(account, clientOrderId));
     }
 
-    /** Returns the order that most likely has this id, or null; see {@link Lookahead}. */
+    /** Returns the order that most likely has this id, or null; see {@code Lookahead}. */
     public EngineOrder likely(final long orderId) {
         return byId.likely(orderId);
     }
 
-    /** The index by client order id, exposed for {@link Lookahead}. */
+    /** The index by client order id, exposed for {@code Lookahead}. */
     public HashIndex byClientIdIndex() {
         return byClientId.index();
     }
 
-    /** Prefetches the index entries and list links needed to remove an order; see {@link Lookahead}. */
+    /** Prefetches the index entries and list links needed to remove an order; see {@code Lookahead}. */
     public long touch(final EngineOrder order) {
         return byClientId.index().touch(order.clientHash) + byAccount.touch(order);
     }

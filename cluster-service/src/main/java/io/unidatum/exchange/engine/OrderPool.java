@@ -50,7 +50,7 @@ public final class OrderPool {
         return idleCount > 0 ? takeIdle() : create();
     }
 
-    /** Prefetches the idle orders that will be acquired next; see {@link Lookahead}. */
+    /** Prefetches the idle orders that will be acquired next; see {@code Lookahead}. */
     public long touch(final int wanted) {
         long read = 0;
         int missing = Math.min(wanted - recentCount, idleCount);

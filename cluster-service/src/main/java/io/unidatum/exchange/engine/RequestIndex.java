@@ -58,7 +58,7 @@ final class RequestIndex {
         }
     }
 
-    /** Prefetches the line for a hash; see {@link Lookahead}. */
+    /** Prefetches the line for a hash; see {@code Lookahead}. */
     long touch(final long hash) {
         final int start = ((int) hash & lineMask) << LINE_SHIFT;
         return words[start] + words[start + LINE_WORDS - 1];

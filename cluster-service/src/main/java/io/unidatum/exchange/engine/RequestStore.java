@@ -80,7 +80,7 @@ public final class RequestStore {
         return index.find(hashing.of(idHigh, idLow), idHigh, idLow, currentTick);
     }
 
-    /** Prefetches the index line for a hash; see {@link Lookahead}. */
+    /** Prefetches the index line for a hash; see {@code Lookahead}. */
     public long touch(final long hash) {
         return index.touch(hash);
     }
@@ -179,7 +179,7 @@ public final class RequestStore {
         return record;
     }
 
-    /** Counts a new record against a firm's share of the reserve until it expires; see {@link RequestAdmission}. */
+    /** Counts a new record against a firm's share of the reserve until it expires; see {@code RequestAdmission}. */
     public void chargeToReserve(final int record, final long firm) {
         table.set(record, RequestTable.RESERVE_FIRM, firm);
         reserveByFirm.incrementAndGet(firm);

@@ -131,7 +131,7 @@ public final class Sender {
         return true;
     }
 
-    /** Prefetches the records of consecutive numbers, up to the end of the ring; see {@link Lookahead}. */
+    /** Prefetches the records of consecutive numbers, up to the end of the ring; see {@code Lookahead}. */
     public long touch(final long firstNumber, final int count) {
         final long[] words = ring;
         final int start = ((int) firstNumber & mask) * RECORD_WORDS;

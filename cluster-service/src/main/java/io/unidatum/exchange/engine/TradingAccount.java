@@ -45,7 +45,7 @@ public abstract class TradingAccount extends Balances {
         this.id = id;
     }
 
-    /** Prefetches these fields; see {@link Lookahead}. */
+    /** Prefetches these fields; see {@code Lookahead}. */
     public final long touch() {
         return balanceCount() + openOrders + (firstConnection == null ? 1 : 0);
     }

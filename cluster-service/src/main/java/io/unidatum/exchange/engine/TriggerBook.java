@@ -65,7 +65,7 @@ public final class TriggerBook {
                 && trailingSells.countOf(account) + trailingBuys.countOf(account) < TrailingStops.MAX_PER_ACCOUNT;
     }
 
-    /** Prefetches the fields that every order of the instrument reads; see {@link Lookahead}. */
+    /** Prefetches the fields that every order of the instrument reads; see {@code Lookahead}. */
     public long touch() {
         return buyLotsToRest;
     }

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@link StopLossInvariant} over random histories in which exit orders, halts and auctions are frequent. */
+/** Checks {@code StopLossInvariant} over random histories in which exit orders, halts and auctions are frequent. */
 class StopLossHistoryTest {
     private static final int LENGTH = 200;
     private static final int STEPS_PER_SNAPSHOT = 20;
