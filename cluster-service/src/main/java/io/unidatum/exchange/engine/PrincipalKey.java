@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.base.Bytes32;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 

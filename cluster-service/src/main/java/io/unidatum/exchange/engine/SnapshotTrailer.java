@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.snapshot.SnapshotOutput;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.service;
 
-import io.unidatum.exchange.engine.Bytes32;
-import io.unidatum.exchange.engine.SenderCheck;
+import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.command.SenderCheck;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import org.agrona.DirectBuffer;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.node.snapshot;
 
-import io.unidatum.exchange.engine.KeyedSnapshotSink;
-import io.unidatum.exchange.engine.SnapshotKey;
+import io.unidatum.exchange.engine.snapshot.KeyedSnapshotSink;
+import io.unidatum.exchange.engine.snapshot.SnapshotKey;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;

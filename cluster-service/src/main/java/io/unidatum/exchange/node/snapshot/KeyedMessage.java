@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.snapshot;
 
-import io.unidatum.exchange.engine.SnapshotKey;
+import io.unidatum.exchange.engine.snapshot.SnapshotKey;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 

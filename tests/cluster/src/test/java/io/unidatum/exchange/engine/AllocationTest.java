@@ -1,11 +1,15 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PooledOrderBook;
+import io.unidatum.exchange.engine.fixture.Commands;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.Silent;
+import io.unidatum.exchange.engine.fixture.SpecialOrderHistories;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;

@@ -1,10 +1,15 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.TraderCommands.Level;
+import io.unidatum.exchange.engine.fixture.Business;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.Invariants;
+import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.fixture.SampleCommands;
+import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;

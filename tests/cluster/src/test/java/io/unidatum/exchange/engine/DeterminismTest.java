@@ -3,6 +3,11 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.EngineUnderTest;
+import io.unidatum.exchange.engine.fixture.Histories;
+import io.unidatum.exchange.engine.fixture.Invariants;
+import io.unidatum.exchange.engine.fixture.ModelledExchange;
+import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;

@@ -3,6 +3,11 @@ package io.unidatum.exchange.engine;
 import static io.unidatum.exchange.testing.property.Generators.byteArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.Business;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.Invariants;
+import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.fixture.SampleCommands;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;

@@ -2,6 +2,9 @@ package io.unidatum.exchange.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.CommandText;
+import io.unidatum.exchange.engine.fixture.ModelledExchange;
+import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;

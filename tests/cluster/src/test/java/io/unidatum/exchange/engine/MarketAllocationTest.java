@@ -1,12 +1,14 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
-import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
-import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
-import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.unidatum.exchange.engine.fixture.Commands;
+import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;

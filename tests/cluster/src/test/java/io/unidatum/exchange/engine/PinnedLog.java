@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.fixture.StepWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

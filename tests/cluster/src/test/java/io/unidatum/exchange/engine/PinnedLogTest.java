@@ -2,6 +2,8 @@ package io.unidatum.exchange.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.EngineUnderTest;
+import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import java.util.Arrays;
 import java.util.List;

@@ -1,15 +1,20 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.EngineFixture.BTC_USD;
-import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
-import static io.unidatum.exchange.engine.EngineFixture.GATEWAY;
-import static io.unidatum.exchange.engine.EngineFixture.OPERATOR;
-import static io.unidatum.exchange.engine.EngineFixture.SECOND;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.BTC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.GATEWAY;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.OPERATOR;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.SECOND;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.TraderCommands.Level;
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.fixture.Commands;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.Invariants;
+import io.unidatum.exchange.engine.fixture.RecordedJournal;
+import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;

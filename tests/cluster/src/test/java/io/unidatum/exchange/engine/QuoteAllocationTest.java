@@ -1,10 +1,15 @@
 package io.unidatum.exchange.engine;
 
-import static io.unidatum.exchange.engine.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.unidatum.exchange.engine.TraderCommands.Level;
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.fixture.Commands;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.OrderMessage;
+import io.unidatum.exchange.engine.fixture.TraderCommands;
+import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;

@@ -2,6 +2,13 @@ package io.unidatum.exchange.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.Business;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.Event;
+import io.unidatum.exchange.engine.fixture.Invariants;
+import io.unidatum.exchange.engine.fixture.RecordedJournal;
+import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.fixture.SpecialOrderHistories;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -4,6 +4,10 @@ import static io.unidatum.exchange.testing.property.Generators.elementsOf;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.fixture.EngineUnderTest;
+import io.unidatum.exchange.engine.fixture.Histories;
+import io.unidatum.exchange.engine.fixture.ModelledExchange;
+import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;

@@ -4,7 +4,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.unidatum.exchange.engine.SnapshotKey;
+import io.unidatum.exchange.engine.snapshot.SnapshotKey;
 import io.unidatum.exchange.testing.property.Property;
 import java.io.IOException;
 import java.nio.ByteBuffer;

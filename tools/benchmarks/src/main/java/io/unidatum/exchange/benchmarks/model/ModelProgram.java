@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.model;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.engine.ModelComparison;
+import io.unidatum.exchange.engine.fixture.ModelComparison;
 
 /**
  * Entry point of the {@code model} benchmark, in its own JVM. Exits with 1 at the first history on which the state

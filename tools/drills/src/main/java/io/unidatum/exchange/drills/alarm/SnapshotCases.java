@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The alert case for a node whose state differs. Only a defect causes that, so a debugger changes the state. */
 final class SnapshotCases {
     private static final String STATE_MACHINE = "exchange";
-    private static final String ACCOUNT = "io.unidatum.exchange.engine.Account";
+    private static final String ACCOUNT = "io.unidatum.exchange.engine.state.Account";
 
     /** Snapshots hold this flag. Without a dead-man timer it affects no event, so the journals stay equal. */
     private static final String FLAG = "deadManCoversFirm";

@@ -6,7 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.CredentialsSupplier;
 import io.unidatum.exchange.engine.PrincipalKey;
-import io.unidatum.exchange.engine.Reference.Request;
+import io.unidatum.exchange.engine.fixture.Reference.Request;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.ProgressNotice;
 import io.unidatum.exchange.protocol.SessionChallenge;

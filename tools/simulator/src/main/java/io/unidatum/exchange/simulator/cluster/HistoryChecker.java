@@ -9,7 +9,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.unidatum.exchange.engine.PrincipalKey;
-import io.unidatum.exchange.engine.Reference;
+import io.unidatum.exchange.engine.fixture.Reference;
 import io.unidatum.exchange.protocol.JournalLayout;
 import java.io.File;
 import java.io.IOException;

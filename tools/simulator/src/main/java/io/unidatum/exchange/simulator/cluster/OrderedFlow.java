@@ -1,8 +1,7 @@
 package io.unidatum.exchange.simulator.cluster;
 
 import io.unidatum.exchange.engine.PrincipalKey;
-import io.unidatum.exchange.engine.Reference;
-import io.unidatum.exchange.simulator.cluster.Gateway.Fate;
+import io.unidatum.exchange.engine.fixture.Reference;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.FrameEvents;
@@ -19,6 +18,7 @@ import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.order.DepositEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
+import io.unidatum.exchange.simulator.cluster.Gateway.Fate;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

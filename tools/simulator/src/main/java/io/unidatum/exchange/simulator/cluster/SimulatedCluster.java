@@ -4,7 +4,7 @@ import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.APPEND_
 import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.CANVASS_POSITION;
 import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.COMMIT_POSITION;
 
-import io.unidatum.exchange.engine.Reference;
+import io.unidatum.exchange.engine.fixture.Reference;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;

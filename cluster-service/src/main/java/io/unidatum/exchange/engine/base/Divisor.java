@@ -1,0 +1,51 @@
+package io.unidatum.exchange.engine.base;
+
+/**
+ * A tick or lot size. A 64-bit division takes up to 90 cycles on common server processors, so multiples of the size are
+ * recognised and divided by multiplying with its inverse modulo 2<sup>64</sup> (Granlund and Montgomery, "Division by
+ * Invariant Integers using Multiplication", section 9).
+ */
+public final class Divisor {
+    /** Each step of Newton's iteration doubles the number of correct bits, of which there are three at first. */
+    private static final int NEWTON_STEPS = 5;
+
+    /** The greatest quotient of any amount: more units than this exceed 63 bits. */
+    public final long maxQuotient;
+
+    private final long size;
+    private final long inverseOfOddPart;
+    private final int trailingZeros;
+
+    /** The size must be positive. */
+    public Divisor(final long size) {
+        this.size = size;
+        maxQuotient = Long.MAX_VALUE / size;
+        trailingZeros = Long.numberOfTrailingZeros(size);
+        final long odd = size >>> trailingZeros;
+        long inverse = odd;
+        for (int i = 0; i < NEWTON_STEPS; i++) {
+            inverse *= 2 - odd * inverse;
+        }
+        inverseOfOddPart = inverse;
+    }
+
+    /** Whether a value is a non-negative multiple of the size. */
+    public boolean divides(final long value) {
+        return isQuotient(exactQuotient(value));
+    }
+
+    /** Returns {@code value / size} for any value, quickly if the size {@link #divides} it. */
+    public long divide(final long value) {
+        final long quotient = exactQuotient(value);
+        return isQuotient(quotient) ? quotient : value / size;
+    }
+
+    /** Maps the multiples of the size to their quotients and, as it is a bijection, all other values elsewhere. */
+    private long exactQuotient(final long value) {
+        return Long.rotateRight(value * inverseOfOddPart, trailingZeros);
+    }
+
+    private boolean isQuotient(final long candidate) {
+        return candidate >= 0 && candidate <= maxQuotient;
+    }
+}

@@ -1,0 +1,86 @@
+package io.unidatum.exchange.engine.base;
+
+/**
+ * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node with
+ * other limits would diverge from its peers. Operators set the configurable limits; see {@code CapacityRules}.
+ */
+public final class EngineLimits {
+    /** The maximum time by which a command's validUntil may be ahead of cluster time. */
+    public static final long MAX_VALID_UNTIL_AHEAD_NS = 30_000_000_000L;
+
+    /**
+     * The capacity of the request store. Each request takes 144 bytes. The store fills up at 2,500,000 requests per
+     * second if each is valid for 0.8 s, or at 70,000 requests per second if each is valid for 30 s.
+     */
+    public static final int MAX_REMEMBERED_REQUESTS = 1 << 21;
+
+    /** The hard limit on stored requests, including those that are admitted after the normal limit is reached. */
+    public static final int MAX_STORED_REQUESTS = 1 << 22;
+
+    /**
+     * The sum of the windows of all gateways that number their commands, and likewise that of all accounts. An outcome
+     * takes 80 bytes.
+     */
+    public static final int MAX_SENDER_WINDOWS = 1 << 18;
+
+    /** The default limit on a firm's open orders. */
+    public static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
+
+    /**
+     * The most orders that a mass expiry or an operator's mass cancel for all accounts cancels in one step. A purge
+     * makes its market refuse orders, so it is reserved for sets that would cause a noticeable pause.
+     */
+    public static final int PURGE_THRESHOLD = 20_000;
+
+    /** The number of orders that purges cancel at a time. */
+    public static final int SLICE_SIZE = 2_000;
+
+    /** The time by which a timed halt or auction is extended if it would end during a purge: 1 s. */
+    public static final long STATUS_EXTENSION_NS = 1_000_000_000L;
+
+    public static final int MAX_OPEN_WITHDRAWALS_PER_ACCOUNT = 16;
+
+    public static final int MAX_CONNECTIONS_PER_ACCOUNT = 16;
+
+    /** The time that a gateway has to resume its connections after its cluster session closes: 10 s. */
+    public static final long GATEWAY_GRACE_PERIOD_NS = 10_000_000_000L;
+
+    /** The minimum dead-man timeout: 1 s. */
+    public static final long MIN_DEAD_MAN_TIMEOUT_NS = 1_000_000_000L;
+
+    /** The maximum dead-man timeout: one day. */
+    public static final long MAX_DEAD_MAN_TIMEOUT_NS = 86_400_000_000_000L;
+
+    /** The maximum duration of a timed halt or auction: one day. */
+    public static final long MAX_STATUS_DURATION_NS = 86_400_000_000_000L;
+
+    public static final int MAX_JOURNAL_CONSUMERS = 16;
+
+    public static final int MAX_JOURNAL_CHECKPOINTS = 256;
+
+    /** The upper bound on the journal's minimum retention time: 366 days. */
+    public static final long MAX_RETENTION_MARGIN_NS = 366 * 86_400_000_000_000L;
+
+    public static final int MAX_MEMBERS = 16;
+
+    /** The page size of a BalancesQuery response, unless a single account has more balances. */
+    public static final int MAX_BALANCES_PER_PAGE = 40;
+
+    /** The maximum number of accounts scanned for one BalancesQuery. */
+    public static final int MAX_ACCOUNTS_SCANNED = 4096;
+
+    /**
+     * The maximum number of orders, accounts and other items for which a recorded state hash covers the whole state.
+     * Above it, only a summary is hashed.
+     */
+    public static final int MAX_HASHED_ITEMS = 20_000;
+
+    public static final int MAX_ASSETS = 1024;
+    public static final int MAX_INSTRUMENTS = 1 << 16;
+    public static final int MAX_PRINCIPALS = 10_000;
+
+    /** The maximum fee rate in parts per million: 10 %. */
+    public static final int MAX_FEE_RATE = 100_000;
+
+    private EngineLimits() {}
+}

@@ -1,0 +1,79 @@
+package io.unidatum.exchange.engine.dispatch;
+
+import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.command.SenderCheck;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.RequestTable;
+import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.ValidUntil;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.GenesisDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/** Checks that a command's sender is authorised, that it has not expired, and that any required signature is valid. */
+public final class AccessPolicy {
+    private final ExchangeState state;
+    private final CommandRouter router;
+    private final SenderCheck senders;
+
+    public AccessPolicy(final ExchangeState state, final CommandRouter router, final SenderCheck senders) {
+        this.state = state;
+        this.router = router;
+        this.senders = senders;
+    }
+
+    public RejectReason check(final Command command) {
+        final Bytes32 principal = command.principal();
+        RejectReason reason = checkAuthority(command, principal);
+        if (reason == RejectReason.NONE) {
+            reason = checkValidity(command);
+        }
+        // Verify the signature last, because it is by far the most expensive check.
+        return reason == RejectReason.NONE && needsProof(command) && !command.isProvenBy(principal, senders)
+                ? RejectReason.NOT_PROVEN
+                : reason;
+    }
+
+    private RejectReason checkAuthority(final Command command, final Bytes32 principal) {
+        final Role role = state.principals.roleOf(principal);
+        command.role(role);
+        if (command.templateId() == GenesisDecoder.TEMPLATE_ID) {
+            final boolean itsOwnKey =
+                    !principal.equals(Bytes32.ZERO) && principal.equals(router.genesisKey(command));
+            return itsOwnKey && (!state.initialised || role == Role.OPERATOR)
+                    ? RejectReason.NONE
+                    : RejectReason.NOT_AUTHORISED;
+        }
+        if (!state.initialised) {
+            return RejectReason.NOT_INITIALISED;
+        }
+        return router.mayBeSentBy(command, role) ? RejectReason.NONE : RejectReason.NOT_AUTHORISED;
+    }
+
+    /** Whether the command must be signed. Replaying it is harmless: its request id is kept until validUntil. */
+    private boolean needsProof(final Command command) {
+        return senders != SenderCheck.NONE
+                && state.hasSignedCommands()
+                && CommandProof.isNeeded(command.templateId(), command.account());
+    }
+
+    private boolean requestsRememberedOutcome(final Command command) {
+        return command.validUntil() == ValidUntil.REPLAY_ONLY
+                && state.answersReplayOnlyRequests()
+                && command.identity() == CommandIdentity.REQUEST_ID
+                && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
+    }
+
+    /** Checks that the command has not expired, and does not claim too long a life. */
+    RejectReason checkValidity(final Command command) {
+        if (command.validUntil() < command.now()) {
+            return requestsRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
+        }
+        return command.validUntil() - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
+                ? RejectReason.VALID_UNTIL_TOO_FAR
+                : RejectReason.NONE;
+    }
+}

@@ -1,0 +1,150 @@
+package io.unidatum.exchange.engine.dispatch;
+
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.dispatch.RequestAdmission.Verdict;
+import io.unidatum.exchange.engine.events.SpendingEvents;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.engine.matching.TriggerCascade;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.RequestTable;
+import io.unidatum.exchange.engine.state.Sender;
+import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.RejectMemory;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.MassCancelDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/** Takes one command through the checks that all commands share, recognises a retry, and runs its handler. */
+public final class CommandExecutor {
+    private final ExchangeState state;
+    private final JournalFramer framer;
+    private final CommandRouter router;
+    private final AccessPolicy access;
+    private final RequestAdmission admission;
+    private final TriggerCascade cascade;
+    private final SpendingEvents spendingEvents;
+
+    public CommandExecutor(
+            final ExchangeState state,
+            final JournalFramer framer,
+            final CommandRouter router,
+            final AccessPolicy access,
+            final TriggerCascade cascade,
+            final SpendingEvents spendingEvents) {
+        this.state = state;
+        this.framer = framer;
+        this.router = router;
+        this.access = access;
+        this.admission = new RequestAdmission(state);
+        this.cascade = cascade;
+        this.spendingEvents = spendingEvents;
+    }
+
+    /** Executes a command whose headers have been read, and leaves the result in an outcome that has been reset. */
+    public void execute(final Command command, final Outcome outcome) {
+        if (command.identity() != CommandIdentity.CLIENT_NUMBER) {
+            checkAndRun(command, outcome);
+            return;
+        }
+        final Sender sender = state.senders.get(command.requestIdHigh());
+        if (sender == null
+                || sender.identity.isGateway()
+                || sender.identity.account() != command.account()
+                || sender.identity.actor() != command.actor()) {
+            outcome.reject(RejectReason.IN_DOUBT);
+            return;
+        }
+        sender.lastUsed = command.now();
+        if (sender.isNew(command.requestIdLow())) {
+            checkAndRun(command, outcome);
+            sender.remember(command.requestIdLow(), outcome);
+        } else {
+            sender.recall(command.requestIdLow(), outcome);
+        }
+    }
+
+    /** Ends the events of a command or a scheduled action. */
+    public void endEvents() {
+        state.spendingLimits.announce(spendingEvents);
+        framer.end();
+    }
+
+    private void checkAndRun(final Command command, final Outcome outcome) {
+        final RejectReason refusal = check(command);
+        if (refusal != RejectReason.NONE) {
+            outcome.reject(refusal);
+        } else if (command.identity() == CommandIdentity.REQUEST_ID) {
+            runOnce(command, outcome);
+        } else {
+            run(command, outcome);
+        }
+    }
+
+    private RejectReason check(final Command command) {
+        if (command.identity() != CommandIdentity.REQUEST_ID && CommandRouter.isPlainTrading(command)) {
+            // Only a gateway's group has numbered commands, and its role was checked once for all of them.
+            return access.checkValidity(command);
+        }
+        if (state.hasSignedCommands()) {
+            command.stripProof();
+        }
+        if (!router.isWellFormed(command)) {
+            return RejectReason.MALFORMED;
+        }
+        return router.isDormant(command) ? RejectReason.UNSUPPORTED : access.check(command);
+    }
+
+    /** Runs a command unless the request store has its outcome. */
+    private void runOnce(final Command command, final Outcome outcome) {
+        final long contentHash = command.contentHash();
+        final int known = state.requests.find(command.requestIdHigh(), command.requestIdLow());
+        if (known != RequestTable.NONE) {
+            replay(known, contentHash, command, outcome);
+            return;
+        }
+        final Verdict verdict = admission.admit(command);
+        if (verdict == Verdict.REFUSE) {
+            outcome.reject(RejectReason.OVERLOADED);
+            return;
+        }
+        if (RejectMemory.isRemembered(run(command, outcome)) && verdict != Verdict.EXECUTE_ONLY) {
+            final int record = state.requests.remember(command, contentHash, outcome);
+            if (verdict == Verdict.REMEMBER_IN_RESERVE) {
+                state.requests.chargeToReserve(record, admission.firmOf(command));
+            }
+        }
+    }
+
+    private void replay(final int record, final long contentHash, final Command command, final Outcome outcome) {
+        if (state.requests.contentHash(record) != contentHash) {
+            outcome.reject(RejectReason.REQUEST_ID_REUSED);
+            return;
+        }
+        // Read the outcome first: extending a record may move it and put another record in its slot.
+        state.requests.recall(record, outcome);
+        state.requests.extend(record, command.validUntil());
+        outcome.isReplayed = true;
+    }
+
+    private RejectReason run(final Command command, final Outcome outcome) {
+        state.positions.dropUnused();
+        state.commandNumber++;
+        framer.begin(command.now(), state.encodingVersion);
+        final RejectReason reason = router.handle(command, outcome);
+        final long lastOfHandler = framer.lastOfCommand();
+        if (state.reportsImmediateTriggers()) {
+            cascade.run(outcome);
+        } else {
+            cascade.run();
+        }
+        outcome.rejectReason = reason.value();
+        outcome.firstSequence = framer.firstOfCommand();
+        // Clients count cancelled orders from this sequence range, so exclude follow-on events in order lists.
+        final boolean isMassCancel = command.templateId() == MassCancelDecoder.TEMPLATE_ID
+                || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
+        outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
+        endEvents();
+        return reason;
+    }
+}

@@ -1,0 +1,78 @@
+package io.unidatum.exchange.engine.dispatch;
+
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.RequestStore;
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
+
+/**
+ * Decides whether the request store has room for a new request. Part of the store is reserved for low-volume firms and
+ * counted separately, so that a flood of requests, even of cancels, cannot lock those firms out.
+ */
+final class RequestAdmission {
+    /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
+    private static final int HEADROOM_DIVISOR = 4;
+
+    enum Verdict {
+        REMEMBER,
+        REMEMBER_IN_RESERVE,
+        /** Executes the command without remembering it, so a retry executes it again. */
+        EXECUTE_ONLY,
+        REFUSE
+    }
+
+    private final ExchangeState state;
+
+    RequestAdmission(final ExchangeState state) {
+        this.state = state;
+    }
+
+    Verdict admit(final Command command) {
+        final RequestStore requests = state.requests;
+        if (!state.hasRequestReserve()) {
+            return requests.isFull() ? Verdict.REFUSE : Verdict.REMEMBER;
+        }
+        final long excess = requests.size() - requests.reserveUsed() - state.capacity.unreserved(Resource.REQUESTS);
+        if (excess < 0) {
+            return Verdict.REMEMBER;
+        }
+        final Capacity limits = state.capacity.limits();
+        final boolean isProtective = command.reducesRisk();
+        if (isProtective && excess < limits.requests() / HEADROOM_DIVISOR) {
+            return Verdict.REMEMBER;
+        }
+        if (isEssential(command)) {
+            return requests.size() < EngineLimits.MAX_STORED_REQUESTS ? Verdict.REMEMBER : Verdict.REFUSE;
+        }
+        final long firm = firmOf(command);
+        if (firm != 0
+                && requests.reserveUsed() < limits.reserve(Resource.REQUESTS)
+                && requests.reserveUsedBy(firm) < limits.share(Resource.REQUESTS)) {
+            return Verdict.REMEMBER_IN_RESERVE;
+        }
+        // Executing such a command twice cannot spend funds.
+        return isProtective ? Verdict.EXECUTE_ONLY : Verdict.REFUSE;
+    }
+
+    /** The id of the master of the command's account; 0 if the account is unknown. */
+    long firmOf(final Command command) {
+        final Account account = state.accounts.get(command.account());
+        return account == null ? 0 : account.master.id;
+    }
+
+    /**
+     * Whether the command is a withdrawal, or a signed command of an operator or a service. Signature verification is
+     * slow, which bounds the number of such requests that can be stored at any one time.
+     */
+    private static boolean isEssential(final Command command) {
+        return command.role() == Role.GATEWAY
+                ? command.templateId() == RequestWithdrawalDecoder.TEMPLATE_ID
+                : CommandProof.isNeeded(command.templateId(), command.account());
+    }
+}

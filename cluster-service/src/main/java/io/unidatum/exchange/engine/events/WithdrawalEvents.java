@@ -1,0 +1,105 @@
+package io.unidatum.exchange.engine.events;
+
+import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.Withdrawal;
+import io.unidatum.exchange.engine.state.WithdrawalRules;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
+import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
+import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
+
+/** Writes events for withdrawals and withdrawal rules. */
+public final class WithdrawalEvents {
+    private final JournalFramer framer;
+    private final OriginWriter origin;
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final WithdrawalRulesChangedEncoder rulesChanged = new WithdrawalRulesChangedEncoder();
+    private final WithdrawalRequestedEncoder requested = new WithdrawalRequestedEncoder();
+    private final WithdrawalEndedEncoder ended = new WithdrawalEndedEncoder();
+
+    public WithdrawalEvents(final JournalFramer framer, final OriginWriter origin) {
+        this.framer = framer;
+        this.origin = origin;
+    }
+
+    public void rulesChanged(final Asset asset, final WithdrawalRules rules, final FixedText reason) {
+        rulesChanged
+                .wrapAndApplyHeader(
+                        framer.buffer(),
+                        framer.next(WithdrawalRulesChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_2),
+                        header)
+                .assetId(asset.id)
+                .fee(rules.fee())
+                .minimum(rules.minimum())
+                .dailyLimit(rules.dailyLimit())
+                .enabled(rules.enabled() ? BooleanType.TRUE : BooleanType.FALSE);
+        origin.write(rulesChanged.origin());
+        reason.write(
+                rulesChanged.buffer(), rulesChanged.offset() + WithdrawalRulesChangedEncoder.reasonEncodingOffset());
+    }
+
+    public void requested(final Withdrawal withdrawal) {
+        final Account account = withdrawal.account();
+        requested
+                .wrapAndApplyHeader(
+                        framer.buffer(),
+                        framer.next(WithdrawalRequestedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_2),
+                        header)
+                .account(account.id)
+                .accountSequence(account.nextSequence())
+                .withdrawalId(withdrawal.id())
+                .assetId(withdrawal.asset().id)
+                .amount(withdrawal.amount())
+                .fee(withdrawal.fee())
+                .available(account.available(withdrawal.asset()))
+                .held(account.held(withdrawal.asset()));
+        origin.write(requested.origin());
+        withdrawal
+                .address()
+                .write(requested.buffer(), requested.offset() + WithdrawalRequestedEncoder.addressEncodingOffset());
+    }
+
+    /**
+     * Writes the event for a completed or failed withdrawal. The transaction id is zero if it failed, and the reason is
+     * empty if it completed.
+     */
+    public void ended(
+            final Withdrawal withdrawal,
+            final WithdrawalState state,
+            final long networkFee,
+            final Account house,
+            final Bytes32 transactionId,
+            final FixedText reason) {
+        final Account account = withdrawal.account();
+        final Asset asset = withdrawal.asset();
+        ended.wrapAndApplyHeader(
+                        framer.buffer(),
+                        framer.next(WithdrawalEndedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_2),
+                        header)
+                .account(account.id)
+                .accountSequence(account.nextSequence())
+                .withdrawalId(withdrawal.id())
+                .assetId(asset.id)
+                .state(state)
+                .amount(withdrawal.amount())
+                .fee(withdrawal.fee())
+                .networkFee(networkFee)
+                .available(account.available(asset))
+                .held(account.held(asset))
+                .houseAvailable(house.available(asset))
+                .houseHeld(house.held(asset));
+        ended.transactionId()
+                .w0(transactionId.w0())
+                .w1(transactionId.w1())
+                .w2(transactionId.w2())
+                .w3(transactionId.w3());
+        origin.write(ended.origin());
+        reason.write(ended.buffer(), ended.offset() + WithdrawalEndedEncoder.reasonEncodingOffset());
+    }
+}

@@ -1,0 +1,146 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.AccountEvents;
+import io.unidatum.exchange.engine.events.FirmEvents;
+import io.unidatum.exchange.engine.rules.RiskRules;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.AccountNames;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
+import java.util.Arrays;
+
+/** Handles SetSubAccount and Transfer, with which a master account manages its firm. */
+public final class FirmHandlers {
+    private final SetSubAccountDecoder naming = new SetSubAccountDecoder();
+    private final TransferDecoder transfer = new TransferDecoder();
+    private final ExchangeState state;
+    private final RiskRules riskRules;
+    private final AccountEvents accountEvents;
+    private final FirmEvents events;
+
+    public FirmHandlers(final ExchangeState state, final AccountEvents accountEvents, final FirmEvents events) {
+        this.state = state;
+        this.riskRules = new RiskRules(state);
+        this.accountEvents = accountEvents;
+        this.events = events;
+    }
+
+    public RejectReason setSubAccount(final Command command, final Outcome outcome) {
+        naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account master = state.accounts.customer(command.account());
+        final RejectReason reason = checkMaster(command, master);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        if (state.spendingLimits.isLimited(master, command.actor())) {
+            return RejectReason.SPENDING_LIMIT;
+        }
+        final Account named = state.accounts.ofFirm(master, naming.subAccount());
+        if (naming.subAccount() != 0 && (named == null || named == master)) {
+            return RejectReason.UNKNOWN_SUB_ACCOUNT;
+        }
+        final FixedText name =
+                new FixedText().read(naming.buffer(), naming.offset() + SetSubAccountDecoder.nameEncodingOffset());
+        if (name.isEmpty() || !(state.allowsNamesInAnyScript() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
+            return RejectReason.INVALID_NAME;
+        }
+        if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {
+            return RejectReason.ALREADY_EXISTS;
+        }
+        if (named == null && master.subAccounts.length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
+            return RejectReason.TOO_MANY_SUB_ACCOUNTS;
+        }
+        final RejectReason room =
+                named == null ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
+        }
+
+        final Account account = named == null ? create(master) : named;
+        account.name = name;
+        outcome.orderId = account.id;
+        events.subAccountChanged(account);
+        return RejectReason.NONE;
+    }
+
+    public RejectReason transfer(final Command command, final Outcome outcome) {
+        transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account master = state.accounts.customer(command.account());
+        final RejectReason reason = checkMaster(command, master);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final Account from = state.accounts.ofFirm(master, transfer.fromAccount());
+        final Account to = state.accounts.ofFirm(master, transfer.toAccount());
+        if (from == null || to == null) {
+            return RejectReason.UNKNOWN_SUB_ACCOUNT;
+        }
+        final Asset asset = state.assets.get(transfer.assetId());
+        if (asset == null) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        final long amount = transfer.amount();
+        if (amount <= 0 || from == to) {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        // Funds in a blocked account could not be moved out again.
+        if (from.blocked || to.blocked && state.refusesTransfersToBlockedAccounts()) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
+        if (from.available(asset) < amount) {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        // Transferring an entire balance does not increase the number of balances, so it skips the capacity check.
+        // Funds can therefore always be moved to the master, the only account that can withdraw them.
+        final boolean isWhole = from.available(asset) == amount && from.held(asset) == 0;
+        final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
+        if (room != RejectReason.NONE) {
+            return room;
+        }
+        final KeySpendingLimit spendingLimit = state.spendingLimits.of(master, command.actor(), asset);
+        if (!KeySpendingLimit.covers(spendingLimit, amount, command.now())) {
+            return RejectReason.SPENDING_LIMIT;
+        }
+
+        if (spendingLimit != null) {
+            spendingLimit.spend(amount, command.now());
+        }
+        from.addAvailable(asset, -amount);
+        to.addAvailable(asset, amount);
+        accountEvents.transferred(from, to, asset, amount);
+        return RejectReason.NONE;
+    }
+
+    private RejectReason checkMaster(final Command command, final Account master) {
+
+        if (master == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        if (master.isSubAccount()) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
+        if (state.retention.isOrderEntrySuspended()) {
+            return RejectReason.ORDER_ENTRY_SUSPENDED;
+        }
+        return master.blocked ? RejectReason.ACCOUNT_BLOCKED : RejectReason.NONE;
+    }
+
+    private Account create(final Account master) {
+        final Account account = state.accounts.create(state.accounts.freeSubAccountId());
+        master.adopt(account);
+
+        riskRules.refresh(account);
+        accountEvents.accountChanged(account, FixedText.EMPTY);
+        return account;
+    }
+}

@@ -1,0 +1,49 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.AccountEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.MassCancellation;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/** Handles KillSwitch, which blocks an account and cancels its open orders and those of its sub-accounts. */
+public final class KillSwitchHandler implements CommandHandler {
+    private final KillSwitchDecoder decoder = new KillSwitchDecoder();
+    private final FixedText reasonText = new FixedText();
+    private final ExchangeState state;
+    private final AccountEvents events;
+    private final MassCancellation cancellation;
+
+    public KillSwitchHandler(final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
+        this.state = state;
+        this.events = events;
+        this.cancellation = cancellation;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        reasonText.read(decoder.buffer(), decoder.offset() + KillSwitchDecoder.reasonEncodingOffset());
+        if (!reasonText.isPrintable()) {
+            return RejectReason.INVALID_NAME;
+        }
+        account.blocked = true;
+        events.accountChanged(account, reasonText);
+        cancellation.cancel(account, CancelReason.KILL_SWITCH);
+        for (final Account subAccount : account.subAccounts) {
+            cancellation.cancel(subAccount, CancelReason.KILL_SWITCH);
+        }
+        return RejectReason.NONE;
+    }
+}

@@ -1,0 +1,60 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.AccountEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetAccountDecoder;
+
+/** Handles SetAccount, which sets an account's status, fee tier and order limits together. */
+public final class SetAccountHandler implements CommandHandler {
+    private final SetAccountDecoder decoder = new SetAccountDecoder();
+    private final FixedText reasonText = new FixedText();
+    private final ExchangeState state;
+    private final AccountEvents events;
+
+    public SetAccountHandler(final ExchangeState state, final AccountEvents events) {
+        this.state = state;
+        this.events = events;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        final AccountStatus status = decoder.status();
+        if (status != AccountStatus.ACTIVE && status != AccountStatus.BLOCKED) {
+            return RejectReason.UNKNOWN_ENUM_VALUE;
+        }
+        if (!state.fees.exists(decoder.feeTier())) {
+            return RejectReason.UNKNOWN_FEE_TIER;
+        }
+        if (account.isSubAccount() && decoder.feeTier() != 0) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
+        if (decoder.maxOpenOrders() > EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT
+                || decoder.maxOrdersPerSecond() > Integer.MAX_VALUE) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        reasonText.read(decoder.buffer(), decoder.offset() + SetAccountDecoder.reasonEncodingOffset());
+        if (!reasonText.isPrintable()) {
+            return RejectReason.INVALID_NAME;
+        }
+        account.blocked = status == AccountStatus.BLOCKED;
+        account.feeTier = decoder.feeTier();
+        account.maxOpenOrders = (int) decoder.maxOpenOrders();
+        account.maxOrdersPerSecond = (int) decoder.maxOrdersPerSecond();
+        events.accountChanged(account, reasonText);
+        return RejectReason.NONE;
+    }
+}

@@ -1,0 +1,79 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.ProtectionEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.rules.RiskRules;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.RiskLimits;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
+
+/** Handles SetAccountLimits, which sets an account's default or per-instrument risk limits. */
+public final class SetAccountLimitsHandler implements CommandHandler {
+    private final SetAccountLimitsDecoder decoder = new SetAccountLimitsDecoder();
+    private final FixedText reasonText = new FixedText();
+    private final ExchangeState state;
+    private final RiskRules rules;
+    private final ProtectionEvents events;
+
+    public SetAccountLimitsHandler(final ExchangeState state, final ProtectionEvents events) {
+        this.state = state;
+        this.rules = new RiskRules(state);
+        this.events = events;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        final RejectReason refusal = account.isSubAccount() ? checkMaster(account.master, command) : RejectReason.NONE;
+        if (refusal != RejectReason.NONE) {
+            return refusal;
+        }
+        final Instrument instrument = state.instruments.get(decoder.instrumentId());
+        if (instrument == null && decoder.instrumentId() != 0) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (decoder.maxOrderQuantity() < 0 || decoder.maxOrderNotional() < 0 || decoder.maxPosition() < 0) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        reasonText.read(decoder.buffer(), decoder.offset() + SetAccountLimitsDecoder.reasonEncodingOffset());
+        if (!reasonText.isPrintable()) {
+            return RejectReason.INVALID_NAME;
+        }
+        final RiskLimits limits =
+                RiskLimits.of(decoder.maxOrderQuantity(), decoder.maxOrderNotional(), decoder.maxPosition());
+        final boolean needsRoom = instrument != null && limits != null && command.role() != Role.OPERATOR;
+        final RejectReason room = needsRoom ? state.capacity.checkPosition(account, instrument) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
+        }
+        rules.set(account, instrument, limits);
+        events.limitsChanged(account, decoder.instrumentId(), limits, reasonText);
+        return RejectReason.NONE;
+    }
+
+    /**
+     * Checks that a change to a sub-account's limits comes from a master that may make it. Operators cannot set these
+     * limits, because the master could simply remove them.
+     */
+    private RejectReason checkMaster(final Account master, final Command command) {
+        if (command.role() != Role.GATEWAY) {
+            return RejectReason.MASTER_ACCOUNT_ONLY;
+        }
+        if (master.blocked) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
+        return state.spendingLimits.isLimited(master, command.actor()) ? RejectReason.SPENDING_LIMIT : RejectReason.NONE;
+    }
+}

@@ -1,0 +1,89 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.base.Permissions;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.AccountEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ApiKeys;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
+
+/** Handles SetApiKey, which creates, changes or revokes an API key. */
+public final class SetApiKeyHandler implements CommandHandler {
+    private final SetApiKeyDecoder decoder = new SetApiKeyDecoder();
+    private final ExchangeState state;
+    private final AccountEvents events;
+    private final SetSpendingLimitHandler limits;
+
+    public SetApiKeyHandler(final ExchangeState state, final AccountEvents events, final SetSpendingLimitHandler limits) {
+        this.state = state;
+        this.events = events;
+        this.limits = limits;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        if (decoder.apiKeyId() <= 0 || decoder.generation() == SetApiKeyDecoder.generationNullValue()) {
+            return RejectReason.MALFORMED;
+        }
+        final int permissions = decoder.permissions().getRaw();
+        final BooleanType enabled = decoder.enabled();
+        if ((permissions & ~Permissions.KNOWN) != 0 || enabled != BooleanType.TRUE && enabled != BooleanType.FALSE) {
+            return RejectReason.UNKNOWN_ENUM_VALUE;
+        }
+        if ((permissions & Permissions.WITHDRAW) != 0 && !state.hasWithdrawals()) {
+            return RejectReason.UNSUPPORTED;
+        }
+        final boolean hasTerms = command.blockLength() >= SetApiKeyDecoder.BLOCK_LENGTH;
+        final long expireTime = hasTerms ? decoder.expireTime() : 0;
+        final FixedText networks = hasTerms
+                ? new FixedText().read(decoder.buffer(), decoder.offset() + SetApiKeyDecoder.networksEncodingOffset())
+                : FixedText.EMPTY;
+        if (expireTime < 0 || !networks.isPrintable()) {
+            return RejectReason.MALFORMED;
+        }
+        if ((expireTime != 0 || !networks.isEmpty()) && !state.hasApiKeyTerms()) {
+            return RejectReason.UNSUPPORTED;
+        }
+        final ApiKeys.ApiKey before = state.apiKeys.get(decoder.apiKeyId());
+        if (before != null && before.account() != account.id) {
+            return RejectReason.ALREADY_EXISTS;
+        }
+        final RejectReason room =
+                before == null ? state.capacity.checkOne(Resource.API_KEYS, account, command) : RejectReason.NONE;
+        if (room != RejectReason.NONE) {
+            return room;
+        }
+        final ApiKeys.ApiKey key = new ApiKeys.ApiKey(
+                decoder.apiKeyId(),
+                account.id,
+                decoder.generation(),
+                permissions,
+                enabled == BooleanType.TRUE,
+                expireTime,
+                networks);
+        state.apiKeys.set(account, key);
+        events.apiKeyChanged(account, key);
+        if (state.spendingLimits.countOf(key.id()) != 0
+                && before.generation() != key.generation()
+                && command.role() == Role.ACCOUNTS) {
+            // The accounts service reuses the id of a retired key for a new one, which must not inherit its limits. An
+            // operator's secret rotation keeps them.
+            limits.lift(account, key.id());
+        }
+        return RejectReason.NONE;
+    }
+}

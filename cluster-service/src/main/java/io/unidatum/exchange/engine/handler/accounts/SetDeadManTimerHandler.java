@@ -1,0 +1,82 @@
+package io.unidatum.exchange.engine.handler.accounts;
+
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.ProtectionEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.MassCancellation;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.Timed;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
+import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
+
+/** Handles SetDeadManTimer and SetFirmDeadManTimer, which have the same layout, and the expiry of their timers. */
+public final class SetDeadManTimerHandler implements CommandHandler {
+    private final SetDeadManTimerDecoder decoder = new SetDeadManTimerDecoder();
+    private final ExchangeState state;
+    private final ProtectionEvents events;
+    private final MassCancellation cancellation;
+
+    public SetDeadManTimerHandler(
+            final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
+        this.state = state;
+        this.events = events;
+        this.cancellation = cancellation;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        final long timeoutNs = decoder.timeoutNs();
+        if (timeoutNs != 0
+                && (timeoutNs < EngineLimits.MIN_DEAD_MAN_TIMEOUT_NS
+                        || timeoutNs > EngineLimits.MAX_DEAD_MAN_TIMEOUT_NS)) {
+            return RejectReason.INVALID_DURATION;
+        }
+        account.deadManTimeoutNs = timeoutNs;
+        account.deadManCoversFirm = timeoutNs != 0 && command.templateId() == SetFirmDeadManTimerDecoder.TEMPLATE_ID;
+        if (timeoutNs == 0) {
+            state.deadlines.deadManTimers.remove(account);
+            events.deadManTimerSet(account, 0, 0);
+        } else {
+            final long deadline = Money.addSaturating(command.now(), timeoutNs);
+            state.deadlines.deadManTimers.set(account, deadline);
+            events.deadManTimerSet(account, timeoutNs, deadline);
+        }
+        return RejectReason.NONE;
+    }
+
+    /** Extends all timers by the time that the cluster had no leader. */
+    public void prolong(final long gapNs) {
+        for (final Timed timed : state.deadlines.deadManTimers.byId()) {
+            final Account account = state.barrier.preserve((Account) timed);
+            final long deadline = Money.addSaturating(state.deadlines.deadManTimers.time(account), gapNs);
+            state.deadlines.deadManTimers.set(account, deadline);
+            events.deadManTimerSet(account, account.deadManTimeoutNs, deadline);
+        }
+    }
+
+    /** Disarms an expired timer and cancels the orders that it covers. */
+    public void onDue(final Account account, final long now) {
+        final boolean coversFirm = account.deadManCoversFirm;
+        account.deadManCoversFirm = false;
+        account.deadManTimeoutNs = 0;
+        events.deadManTimerSet(account, 0, 0);
+        cancellation.cancel(account, CancelReason.DEAD_MAN);
+        if (coversFirm) {
+            for (final Account subAccount : account.subAccounts) {
+                cancellation.cancel(subAccount, CancelReason.DEAD_MAN);
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.unidatum.exchange.engine.handler.admin;
+
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.events.AdminEvents;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.engine.matching.MarketResumption;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
+
+/** Handles SetEncodingVersion, which takes effect from the next frame. The version can never be lowered. */
+public final class SetEncodingVersionHandler implements CommandHandler {
+    private final SetEncodingVersionDecoder decoder = new SetEncodingVersionDecoder();
+    private final ExchangeState state;
+    private final JournalFramer framer;
+    private final AdminEvents events;
+    private final MarketResumption resumption;
+
+    public SetEncodingVersionHandler(
+            final ExchangeState state,
+            final JournalFramer framer,
+            final AdminEvents events,
+            final MarketResumption resumption) {
+        this.state = state;
+        this.framer = framer;
+        this.events = events;
+        this.resumption = resumption;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        if (decoder.encodingVersion() < state.encodingVersion
+                || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
+            state.deposits.resequence(framer.lastSequence() + 1);
+        }
+        if (!state.hasPublicOrderIds() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
+            state.instruments.sorted().forEach(this::upgradeBook);
+        }
+        state.encodingVersion = decoder.encodingVersion();
+        events.encodingVersionChanged(decoder.encodingVersion());
+        return RejectReason.NONE;
+    }
+
+    /** Gives resting orders their public ids, and has a running auction show its triggered orders. */
+    private void upgradeBook(final Instrument instrument) {
+        instrument.assignPublicIds(state.barrier);
+        if (instrument.status == InstrumentStatus.AUCTION) {
+            resumption.onResumed(instrument);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.unidatum.exchange.engine.handler.orders;
+
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.OrderExecution;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ClientOrderId;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/** Handles CancelOrder, which is accepted regardless of the status of the account or the instrument. */
+public final class CancelOrderHandler implements CommandHandler {
+
+    private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ExchangeState state;
+    private final OrderExecution execution;
+
+    public CancelOrderHandler(final ExchangeState state, final OrderExecution execution) {
+        this.state = state;
+        this.execution = execution;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+
+        final Account account = state.accounts.get(command.account());
+        if (account == null) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        final int idOffset = command.blockOffset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
+        final long orderId = LittleEndian.getLong(
+                command.bytes(), command.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset());
+        final EngineOrder order = orderId != 0
+                ? state.openOrders.get(account, orderId)
+                : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
+        if (order == null) {
+            return RejectReason.UNKNOWN_ORDER;
+        }
+        execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);
+        return RejectReason.NONE;
+    }
+}

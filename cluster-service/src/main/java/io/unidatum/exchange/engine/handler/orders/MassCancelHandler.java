@@ -1,0 +1,65 @@
+package io.unidatum.exchange.engine.handler.orders;
+
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.BulkCancellation;
+import io.unidatum.exchange.engine.matching.MassCancellation;
+import io.unidatum.exchange.engine.matching.OrderSides;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.MassCancelDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/**
+ * Handles MassCancel and FirmMassCancel, which have the same layout. They are accepted regardless of the status of the
+ * account or the instrument, even if there is nothing to cancel.
+ */
+public final class MassCancelHandler implements CommandHandler {
+    private final MassCancelDecoder decoder = new MassCancelDecoder();
+    private final ExchangeState state;
+    private final MassCancellation cancellation;
+    private final BulkCancellation bulk;
+
+    public MassCancelHandler(final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
+        this.state = state;
+        this.cancellation = cancellation;
+        this.bulk = bulk;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final boolean isOperator = command.role() == Role.OPERATOR;
+        final boolean isFirm = command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
+        final boolean isAllAccounts = isOperator && !isFirm && command.account() == 0;
+        final Account account = state.accounts.get(command.account());
+        if (account == null && !isAllAccounts) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        final Instrument instrument = state.instruments.get(decoder.instrumentId());
+        if (instrument == null && decoder.instrumentId() != 0) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        final OrderSides sides = OrderSides.of(decoder.side());
+        if (sides == null) {
+            return RejectReason.UNKNOWN_ENUM_VALUE;
+        }
+        final CancelReason reason = isOperator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
+        if (isAllAccounts) {
+            outcome.leavesQuantity = bulk.cancelForAllAccounts(instrument, sides);
+        } else {
+            cancellation.cancel(account, instrument, sides, reason);
+        }
+        if (isFirm) {
+            for (final Account subAccount : account.subAccounts) {
+                cancellation.cancel(subAccount, instrument, sides, reason);
+            }
+        }
+        return RejectReason.NONE;
+    }
+}

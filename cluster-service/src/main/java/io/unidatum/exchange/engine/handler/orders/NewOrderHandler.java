@@ -1,0 +1,131 @@
+package io.unidatum.exchange.engine.handler.orders;
+
+import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.OrderExecution;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+
+/**
+ * Handles NewOrder: validates the order, holds funds for its worst case, and then executes it or adds it to the trigger
+ * book. {@link ReplaceOrderHandler} uses the same steps.
+ */
+public final class NewOrderHandler implements CommandHandler {
+    final OrderDraft draft;
+
+    private final ExchangeState state;
+    private final OrderAcceptance acceptance;
+    private final OrderExecution execution;
+
+    public NewOrderHandler(
+            final ExchangeState state,
+            final OrderFactory orders,
+            final OrderAcceptance acceptance,
+            final OrderExecution execution) {
+        this.state = state;
+        this.draft = new OrderDraft(state, orders);
+        this.acceptance = acceptance;
+        this.execution = execution;
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        draft.decoder.wrap(
+                command.buffer(),
+                command.blockOffset(),
+                command.blockLength(),
+                command.version(NewOrderDecoder.BLOCK_LENGTH));
+        final Account account = state.accounts.customer(command.account());
+        final Instrument instrument = state.instruments.get(Integer.toUnsignedLong(LittleEndian.getInt(
+                command.bytes(), command.blockOffset() + NewOrderDecoder.instrumentIdEncodingOffset())));
+        final RejectReason reason = checkForm(command, account, instrument);
+        return reason == RejectReason.NONE ? place(command, account, instrument, null, outcome) : reason;
+    }
+
+    /** Validates the draft's fields. The account and the instrument are null if they are unknown. */
+    RejectReason checkForm(final Command command, final Account account, final Instrument instrument) {
+        if (account == null) {
+            return AccountRegistry.nonCustomerReason(command.account());
+        }
+        if (state.retention.isOrderEntrySuspended()) {
+            return RejectReason.ORDER_ENTRY_SUSPENDED;
+        }
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        return draft.checkForm(instrument, command.now(), true);
+    }
+
+    /**
+     * Makes the remaining checks, and places the order if it passes them.
+     *
+     * @param replaced the order to cancel once all checks have passed; null for none.
+     */
+    RejectReason place(
+            final Command command,
+            final Account account,
+            final Instrument instrument,
+            final EngineOrder replaced,
+            final Outcome outcome) {
+        if (account.isBlocked()) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
+
+        final EngineOrder order = draft.create(account, instrument, command.now());
+        RejectReason reason = draft.check(order, command);
+        if (reason == RejectReason.NONE) {
+            reason = checkCover(order);
+        }
+        if (reason == RejectReason.NONE) {
+            reason = checkSpending(order, command);
+        }
+        if (reason != RejectReason.NONE || command.isTest()) {
+            outcome.tested.set(order, 0);
+            state.orderPool.release(order);
+            return reason;
+        }
+        if (replaced != null) {
+            execution.cancel(replaced, CancelReason.USER, null);
+            execution.exits().catchUp(outcome);
+        }
+        account.countOrder(command.now());
+        acceptance.number(order, command, draft.clientOrderId);
+        acceptance.announce(order);
+        execution.begin(order, outcome);
+        return RejectReason.NONE;
+    }
+
+    private RejectReason checkCover(final EngineOrder order) {
+        order.hold = order.firstHold();
+        if (order.hold == Money.OVERFLOW) {
+            return RejectReason.NOTIONAL_OVERFLOW;
+        }
+        final Asset asset = order.heldAsset();
+        final boolean replaces = draft.replaced.count() != 0;
+        if (order.account.available(asset) < order.hold - (replaces ? draft.replaced.released(asset) : 0)) {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        final long moreLots = order.leaves() - (replaces ? draft.replaced.lotsToRest(order.side()) : 0);
+        return order.mayRest && !order.instrument.hasRoomFor(order, moreLots)
+                ? RejectReason.QUANTITY_TOO_LARGE
+                : RejectReason.NONE;
+    }
+
+    private RejectReason checkSpending(final EngineOrder order, final Command command) {
+        final KeySpendingLimit spendingLimit = acceptance.spendingLimitOf(order, command);
+        return spendingLimit == null || order.hold - draft.replaced.released(spendingLimit) <= spendingLimit.remaining(command.now())
+                ? RejectReason.NONE
+                : RejectReason.SPENDING_LIMIT;
+    }
+}

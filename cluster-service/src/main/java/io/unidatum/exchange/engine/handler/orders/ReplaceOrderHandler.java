@@ -1,0 +1,60 @@
+package io.unidatum.exchange.engine.handler.orders;
+
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.OrderExecution;
+import io.unidatum.exchange.engine.matching.StopLosses;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ClientOrderId;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
+
+/** Handles ReplaceOrder, which atomically cancels one order and places another. */
+public final class ReplaceOrderHandler implements CommandHandler {
+    private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
+    private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ExchangeState state;
+    private final StopLosses stopLosses;
+
+    /** A separate instance from the NewOrder handler, whose draft must never treat an order as cancelled. */
+    private final NewOrderHandler newOrder;
+
+    public ReplaceOrderHandler(
+            final ExchangeState state,
+            final OrderFactory orders,
+            final OrderAcceptance acceptance,
+            final OrderExecution execution) {
+        this.state = state;
+        this.stopLosses = execution.stopLosses();
+        this.newOrder = new NewOrderHandler(state, orders, acceptance, execution);
+    }
+
+    @Override
+    public RejectReason onCommand(final Command command, final Outcome outcome) {
+        decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        final Account account = state.accounts.customer(command.account());
+        final Instrument instrument =
+                state.instruments.get(newOrder.draft.wrapGroupEntry(command, 0).instrumentId());
+        final RejectReason reason = newOrder.checkForm(command, account, instrument);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final int idOffset = decoder.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset();
+        final EngineOrder old = decoder.orderId() != 0
+                ? state.openOrders.get(account, decoder.orderId())
+                : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
+        if (old == null || old.instrument != instrument) {
+            return RejectReason.UNKNOWN_ORDER;
+        }
+        if (decoder.requiredStatus() != OrderStatus.NULL_VAL && decoder.requiredStatus() != old.openStatus()) {
+            return RejectReason.CANCEL_RESTRICTED;
+        }
+        newOrder.draft.replaced.ifCancelled(old, stopLosses);
+        return newOrder.place(command, account, instrument, old, outcome);
+    }
+}

@@ -1,0 +1,109 @@
+package io.unidatum.exchange.engine.matching;
+
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Expiries;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Purge;
+import io.unidatum.exchange.engine.state.Purges;
+import io.unidatum.exchange.sbe.common.CancelReason;
+
+/**
+ * Cancels the sets of orders that no firm's limit bounds: those that expire together, and those of an operator's mass
+ * cancel for all accounts. From encoding version 11 on, a large set is left to a {@link Purge} in each of its
+ * instruments, so that no log entry holds up the other instruments for long.
+ */
+public final class BulkCancellation {
+    private final ExchangeState state;
+    private final Purges purges;
+    private final OrderExecution execution;
+    private final MassCancellation cancellation;
+
+    /** The run of scheduled actions in which orders last expired, and how many did. */
+    private long expiryRun;
+
+    private int expiredInRun;
+
+    public BulkCancellation(final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
+        this.state = state;
+        this.purges = state.purges;
+        this.execution = execution;
+        this.cancellation = cancellation;
+    }
+
+    /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
+    public void expire(final EngineOrder order) {
+        if (expiryRun != state.commandNumber) {
+            expiryRun = state.commandNumber;
+            expiredInRun = 0;
+        }
+        if (needsPurge(++expiredInRun)) {
+            purges.begin(order.instrument);
+        } else {
+            execution.cancel(order, CancelReason.EXPIRED, null);
+        }
+    }
+
+    /**
+     * Cancels all accounts' open orders on the given sides, either all at once or all later.
+     *
+     * @param instrument null for all instruments.
+     * @return the number of orders that are left to purges.
+     */
+    public int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
+        final SelectedOrderIds selection = new SelectedOrderIds(
+                state, order -> (instrument == null || order.instrument == instrument) && sides.contains(order));
+        if (!needsPurge(selection.size())) {
+            cancellation.cancel(selection.sortedIds(), CancelReason.OPERATOR);
+            return 0;
+        }
+        for (final Instrument each : state.instruments.sorted()) {
+            if (selection.hasOrdersIn(each)) {
+                cover(purges.begin(each), sides, selection);
+            }
+        }
+        return selection.size();
+    }
+
+    /** Cancels one slice. A purge that uses up the slice goes last, so that small ones do not wait for its end. */
+    public void cancelSlice() {
+        int cancelled = 0;
+        while (!purges.isEmpty()) {
+            final Purge purge = purges.first();
+            if (!cancelNext(purge)) {
+                purges.endFirst();
+                execution.cascade().resume(purge.instrument);
+            } else if (++cancelled == purges.sliceSize) {
+                purges.endTurn();
+                return;
+            }
+        }
+    }
+
+    private boolean needsPurge(final int orders) {
+        return orders > purges.threshold && state.cancelsInSlices();
+    }
+
+    private static void cover(final Purge purge, final OrderSides sides, final SelectedOrderIds selection) {
+        if (sides != OrderSides.SELL) {
+            purge.cover(true, selection.ids(purge.instrument, true));
+        }
+        if (sides != OrderSides.BUY) {
+            purge.cover(false, selection.ids(purge.instrument, false));
+        }
+    }
+
+    /** Cancels the next order of a purge, or returns false if none is left. */
+    private boolean cancelNext(final Purge purge) {
+        final Expiries expiries = purge.instrument.expiries;
+        if (expiries.orders.firstTime() <= state.time) {
+            execution.cancel(expiries.first(), CancelReason.EXPIRED, null);
+            return true;
+        }
+        final EngineOrder order = purge.firstCovered(state.openOrders);
+        if (order != null) {
+            execution.cancel(order, CancelReason.OPERATOR, null);
+        }
+        return order != null;
+    }
+}

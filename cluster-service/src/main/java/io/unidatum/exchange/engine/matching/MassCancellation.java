@@ -1,0 +1,95 @@
+package io.unidatum.exchange.engine.matching;
+
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountOrderLists;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import java.util.Arrays;
+
+/**
+ * Cancels a set of orders in ascending id order. The set is determined before the first cancellation. An order that an
+ * earlier cancellation has already closed, such as the other leg of an OCO, is skipped.
+ */
+public final class MassCancellation {
+    private static final int INITIAL_CAPACITY = 1024;
+
+    private final ExchangeState state;
+    private final AccountOrderLists accountOrders;
+    private final OrderExecution execution;
+    private long[] ids = new long[INITIAL_CAPACITY];
+    private int count;
+
+    public MassCancellation(final ExchangeState state, final OrderExecution execution) {
+        this.state = state;
+        this.accountOrders = state.accountOrders;
+        this.execution = execution;
+    }
+
+    /** Cancels all open orders of an account. */
+    public void cancel(final Account account, final CancelReason reason) {
+        cancel(account, null, OrderSides.BOTH, reason);
+    }
+
+    /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
+    public void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
+        count = 0;
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
+            if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
+                gather(order);
+            }
+        }
+        cancelGathered(reason);
+    }
+
+    /** Cancels the orders with the given ids, which are in ascending order. */
+    public void cancel(final long[] orderIds, final CancelReason reason) {
+        cancel(orderIds, orderIds.length, reason);
+    }
+
+    /** Cancels the open orders that were sent under an account's connection. */
+    void cancel(final WatchedConnection connection) {
+        count = 0;
+        for (EngineOrder order = accountOrders.first(connection.account);
+                order != null;
+                order = accountOrders.next(order)) {
+            if (order.connectionId == connection.id) {
+                gather(order);
+            }
+        }
+        cancelGathered(CancelReason.DISCONNECT);
+    }
+
+    /** Cancels an account's quotes in an instrument, because its protection has fired. */
+    void cancelQuotes(final Account account, final Instrument instrument) {
+        count = 0;
+        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
+            if (order.instrument == instrument && order.isQuote()) {
+                gather(order);
+            }
+        }
+        cancelGathered(CancelReason.MAKER_PROTECTION);
+    }
+
+    private void gather(final EngineOrder order) {
+        if (count == ids.length) {
+            ids = Arrays.copyOf(ids, 2 * count);
+        }
+        ids[count++] = order.id;
+    }
+
+    private void cancelGathered(final CancelReason reason) {
+        cancel(ids, count, reason);
+    }
+
+    private void cancel(final long[] orderIds, final int length, final CancelReason reason) {
+        for (int i = 0; i < length; i++) {
+            final EngineOrder order = state.openOrders.get(orderIds[i]);
+            if (order != null) {
+                execution.cancel(order, reason, null);
+            }
+        }
+    }
+}

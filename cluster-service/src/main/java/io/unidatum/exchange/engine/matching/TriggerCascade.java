@@ -1,0 +1,189 @@
+package io.unidatum.exchange.engine.matching;
+
+import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.events.OrderEvents;
+import io.unidatum.exchange.engine.events.SpecialOrderEvents;
+import io.unidatum.exchange.engine.rules.OrderRules;
+import io.unidatum.exchange.engine.rules.ProtectionPrice;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.TriggerBook;
+import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+
+/**
+ * Elects conditional orders when the last price reaches their trigger, and drains the queues of elected orders at the
+ * end of each command. Each is executed like a new order and may elect others. The loop is iterative, so a cascade of
+ * any length uses constant stack space.
+ */
+public final class TriggerCascade {
+    private final ExchangeState state;
+    private final OrderEvents orderEvents;
+    private final SpecialOrderEvents events;
+    private final OrderExecution execution;
+    private final Exits exits;
+    /** A scratch outcome for triggered orders other than the command's own, whose results are not returned. */
+    private final Outcome ignoredOutcome = new Outcome();
+
+    /** The head of the FIFO queue of instruments that have elected or standby orders to process. */
+    private Instrument first;
+
+    private Instrument last;
+
+    TriggerCascade(
+            final ExchangeState state,
+            final OrderEvents orderEvents,
+            final SpecialOrderEvents events,
+            final OrderExecution execution,
+            final Exits exits) {
+        this.state = state;
+        this.orderEvents = orderEvents;
+        this.events = events;
+        this.execution = execution;
+        this.exits = exits;
+    }
+
+    /** Elects a waiting order if the last price has already reached its trigger. */
+    public void electIfReached(final EngineOrder order) {
+        final Instrument instrument = order.instrument;
+        final long lastTicks = instrument.ticks(instrument.lastPrice);
+        if (lastTicks != 0 && TriggerBook.isReached(order, lastTicks)) {
+            instrument.triggers.elect(order);
+            resume(instrument);
+        }
+    }
+
+    /** Elects the orders triggered by the trades of the last execution. */
+    void onTraded(final Instrument instrument) {
+        if (instrument.triggers.isWaiting()) {
+            instrument.triggers.elect(instrument.lowestTraded, instrument.highestTraded, state.barrier);
+            resume(instrument);
+        }
+        instrument.lowestTraded = Long.MAX_VALUE;
+        instrument.highestTraded = 0;
+    }
+
+    /** Queues an instrument for processing if it has elected or standby orders. */
+    public void resume(final Instrument instrument) {
+        if (instrument.inCascade || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
+            return;
+        }
+        instrument.inCascade = true;
+        if (last == null) {
+            first = instrument;
+        } else {
+            last.nextInCascade = instrument;
+        }
+        last = instrument;
+    }
+
+    /** Drains the queues of all instruments whose status allows triggered orders to execute. */
+    public void run() {
+        run(ignoredOutcome);
+    }
+
+    /** Runs the cascade, and updates the outcome if the cascade affects the command's own order. */
+    public void run(final Outcome outcome) {
+        exits.catchUp(outcome);
+        if (first != null) {
+            drain(outcome);
+        }
+    }
+
+    private void drain(final Outcome outcome) {
+        while (first != null) {
+            final Instrument instrument = first;
+            if (instrument.status == InstrumentStatus.AUCTION && state.showsTriggeredOrdersInAuctions() && !instrument.isPurging()) {
+                execution.entrants().show(instrument, outcome);
+            }
+            EngineOrder order = instrument.triggers.next(instrument.book);
+            while (order != null && mayRun(instrument)) {
+                fire(order, outcome);
+                exits.catchUp(outcome);
+                order = instrument.triggers.next(instrument.book);
+            }
+            first = instrument.nextInCascade;
+            last = first == null ? null : last;
+            instrument.nextInCascade = null;
+            instrument.inCascade = false;
+        }
+    }
+
+    /** Executes an elected order from the queue, or an order that was on standby. */
+    void fire(final EngineOrder order, final Outcome outcome) {
+        state.barrier.preserve(order);
+        if (!order.isConditional() && order.isMarket() && state.remeasuresBandOfMarketExits()) {
+            measureBand(order);
+        }
+        order.instrument.triggers.remove(order);
+        if (!order.isConditional()) {
+            execution.execute(order, ignoredOutcome);
+            return;
+        }
+        if (!order.has(OrderFlag.SUSPENDED)) {
+            trigger(order, outcome);
+        }
+        order.flags &= ~OrderFlag.INTERRUPTED;
+        execution.execute(order, order.id == outcome.orderId ? outcome : ignoredOutcome);
+    }
+
+    /**
+     * Whether the instrument's status allows triggered orders to execute. From encoding version 9 on, they wait while
+     * the instrument is post-only, because that status would cancel most of them. They also wait for a purge.
+     */
+    private boolean mayRun(final Instrument instrument) {
+        return state.holdsTriggeredOrdersUntilOpen()
+                ? instrument.status == InstrumentStatus.OPEN && !instrument.isPurging()
+                : OrderRules.acceptsTriggeredOrders(instrument);
+    }
+
+    private void trigger(final EngineOrder order, final Outcome outcome) {
+        exits.onExit(order.holder());
+        order.reopen(order.isMarket() ? protectionFrom(order, order.stopTicks) : order.price(), order.leaves());
+        if (order.linked != null && !execution.stopLosses().outlivesTrigger(order.linked)) {
+            takeOver(order, outcome);
+        } else {
+            order.rehold();
+        }
+        events.triggered(order);
+        // Process pending exit updates first. Otherwise an exit order could trade against the remainder of its entry
+        // order.
+        exits.catchUp(outcome);
+    }
+
+    /** Recomputes the protection price of an activated market exit from the current order book. */
+    private void measureBand(final EngineOrder order) {
+        final PriceLevel best = order.instrument.book.best(order.side().opposite());
+        final long oldTicks = order.price();
+        final long ticks = best == null ? oldTicks : protectionFrom(order, best.price());
+        if (ticks != oldTicks) {
+            order.reopen(ticks, order.leaves());
+            order.rehold();
+            orderEvents.amended(order, oldTicks, order.leaves(), order.leaves(), true);
+        }
+    }
+
+    /** Returns the protection price for a reference price. A buy is capped at the price that its hold covers. */
+    private static long protectionFrom(final EngineOrder order, final long referenceTicks) {
+        final long ticks = ProtectionPrice.ticks(order.instrument, order.side(), referenceTicks);
+        if (!order.isBuy()) {
+            return ticks;
+        }
+        return ticks == Money.OVERFLOW ? order.price() : Math.min(ticks, order.price());
+    }
+
+    /** Moves the required part of the pair's hold to the triggered leg, then cancels the other leg to free the rest. */
+    private void takeOver(final EngineOrder order, final Outcome outcome) {
+        final EngineOrder other = order.linked;
+        order.linked = null;
+        other.linked = null;
+        final long hold = order.worstHold();
+        other.hold(other.hold + order.hold - hold);
+        order.hold(hold);
+        execution.cancel(other, CancelReason.OCO, other.id == outcome.orderId ? outcome : null);
+    }
+}

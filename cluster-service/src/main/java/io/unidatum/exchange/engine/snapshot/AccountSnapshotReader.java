@@ -1,0 +1,178 @@
+package io.unidatum.exchange.engine.snapshot;
+
+import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.rules.RiskRules;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.RequestWheel;
+import io.unidatum.exchange.engine.state.RiskLimits;
+import io.unidatum.exchange.engine.state.Withdrawal;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.RequestStateDecoder;
+import org.agrona.DirectBuffer;
+
+/** Restores accounts, balances, open orders and remembered requests. */
+final class AccountSnapshotReader {
+    private final AccountStateDecoder account = new AccountStateDecoder();
+    private final BalanceStateDecoder balance = new BalanceStateDecoder();
+    private final RequestStateDecoder request = new RequestStateDecoder();
+    private final Outcome outcome = new Outcome();
+    private final long[] held = new long[EngineLimits.MAX_ASSETS];
+    private final ExchangeState state;
+    private final OrderSnapshotReader orders;
+    private final RiskRules rules;
+
+    AccountSnapshotReader(final ExchangeState state) {
+        this.state = state;
+        orders = new OrderSnapshotReader(state);
+        rules = new RiskRules(state);
+    }
+
+    /** Returns a message's minimum (schema version 0) block length, or 0 if this reader does not handle it. */
+    int blockLength(final int templateId) {
+        return switch (templateId) {
+            case AccountStateDecoder.TEMPLATE_ID -> AccountStateDecoder.maxOrderQuantityEncodingOffset();
+            case BalanceStateDecoder.TEMPLATE_ID -> BalanceStateDecoder.BLOCK_LENGTH;
+            case OrderStateDecoder.TEMPLATE_ID -> OrderStateDecoder.placeEncodingOffset();
+            case RequestStateDecoder.TEMPLATE_ID -> RequestStateDecoder.reserveFirmEncodingOffset();
+            case FirmTimerStateDecoder.TEMPLATE_ID -> FirmTimerStateDecoder.BLOCK_LENGTH;
+            default -> 0;
+        };
+    }
+
+    void read(
+            final int templateId,
+            final DirectBuffer buffer,
+            final int block,
+            final int blockLength,
+            final int version) {
+        switch (templateId) {
+            case AccountStateDecoder.TEMPLATE_ID -> {
+                account.wrap(buffer, block, blockLength, version);
+                readAccount();
+            }
+            case BalanceStateDecoder.TEMPLATE_ID -> {
+                balance.wrap(buffer, block, blockLength, version);
+                readBalance();
+            }
+            case OrderStateDecoder.TEMPLATE_ID -> orders.read(buffer, block, blockLength, version);
+            case RequestStateDecoder.TEMPLATE_ID -> {
+                request.wrap(buffer, block, blockLength, version);
+                readRequest();
+            }
+            case FirmTimerStateDecoder.TEMPLATE_ID ->
+                readFirmTimer(new FirmTimerStateDecoder().wrap(buffer, block, blockLength, version));
+            default -> check(false, "a message has the unknown template id " + templateId);
+        }
+    }
+
+    /** Sorts each account's orders, and checks that held balances equal the holds of open orders and withdrawals. */
+    void finish() {
+        for (final Account each : state.accounts.sorted()) {
+            state.accountOrders.sort(each);
+            // Recount now that the OCO legs are linked, because a pair counts only once.
+            state.openQuantities.recountAll(each);
+            for (int place = each.firstBalance(); place != Balances.END; place = each.nextBalance(place)) {
+                held[each.assetSlotAt(place)] += each.heldAt(place);
+            }
+        }
+        for (final Withdrawal each : state.withdrawals.sorted()) {
+            held[each.asset().slot] -= each.hold();
+        }
+        check(orders.areLegsLinked(), "a leg of an OCO is missing");
+        for (final Asset asset : state.assets.sorted()) {
+            check(held[asset.slot] == orders.held(asset), "holds and orders differ in asset " + asset.id);
+        }
+    }
+
+    private void readAccount() {
+        final Account restored = obtain(account.account());
+        if (account.actingVersion() >= AccountStateDecoder.masterAccountSinceVersion()
+                && account.masterAccount() != 0) {
+            obtain(account.masterAccount()).adopt(restored);
+            restored.name =
+                    new FixedText().read(account.buffer(), account.offset() + AccountStateDecoder.nameEncodingOffset());
+        }
+        restored.sequence = account.accountSequence();
+        restored.blocked = account.status() == AccountStatus.BLOCKED;
+        restored.feeTier = account.feeTier();
+        restored.maxOpenOrders = (int) account.maxOpenOrders();
+        restored.maxOrdersPerSecond = (int) account.maxOrdersPerSecond();
+        restored.rateWindowStart = account.rateWindowStart();
+        restored.rateWindowCount = (int) account.rateWindowCount();
+        if (account.actingVersion() > 0) {
+            readVersion1(restored);
+        }
+    }
+
+    /** Finds or creates an account. A sub-account can refer to a master with a higher id that has not been read yet. */
+    private Account obtain(final long id) {
+        final Account known = state.accounts.get(id);
+        return known == null ? state.accounts.create(id) : known;
+    }
+
+    private void readVersion1(final Account restored) {
+        rules.set(
+                restored,
+                null,
+                RiskLimits.of(account.maxOrderQuantity(), account.maxOrderNotional(), account.maxPosition()));
+        restored.deadManTimeoutNs = account.deadManTimeout();
+        if (account.deadManDeadline() != 0) {
+            state.deadlines.deadManTimers.set(restored, account.deadManDeadline());
+        }
+    }
+
+    private void readFirmTimer(final FirmTimerStateDecoder timer) {
+        final Account master = state.accounts.get(timer.account());
+        check(master != null, "a dead-man timer belongs to an unknown account");
+        master.deadManCoversFirm = true;
+    }
+
+    private void readBalance() {
+        final Account owner = state.accounts.get(balance.account());
+        final Asset asset = state.assets.get(balance.assetId());
+        check(owner != null && asset != null, "a balance refers to an unknown account or asset");
+        owner.addAvailable(asset, balance.available() + balance.held());
+        owner.hold(asset, balance.held());
+        asset.supply += balance.available() + balance.held();
+    }
+
+    private void readRequest() {
+        // Version 1 kept requests until the end of the second. Skip those that have already expired.
+        if (RequestWheel.tick(request.validUntil()) < RequestWheel.tick(state.time)) {
+            return;
+        }
+        outcome.reset(request.time());
+        outcome.rejectReason = request.rejectReason();
+        outcome.orderStatus = request.orderStatus();
+        outcome.cancelReason = request.cancelReason();
+        outcome.orderId = request.orderId();
+        outcome.filledQuantity = request.filledQuantity();
+        outcome.leavesQuantity = request.leavesQuantity();
+        outcome.filledNotional = request.filledNotional();
+        outcome.fee = request.fee();
+        outcome.firstSequence = request.firstSequence();
+        outcome.lastSequence = request.lastSequence();
+        final int record = state.requests.remember(
+                request.requestIdHigh(),
+                request.requestIdLow(),
+                request.contentHash(),
+                request.validUntil(),
+                request.account(),
+                request.commandTemplateId(),
+                outcome);
+        if (state.hasRequestReserve() && request.reserveFirm() != 0) {
+            state.requests.chargeToReserve(record, request.reserveFirm());
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.unidatum.exchange.engine.snapshot;
+
+import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+
+import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.Sender;
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.sbe.common.Hash256Decoder;
+import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateEncoder;
+import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.SenderStateEncoder;
+import java.util.List;
+
+/** Writes and restores the senders and the outcomes in their windows. */
+final class SenderSnapshot {
+    private final SenderOutcomeStateEncoder outcomeEncoder = new SenderOutcomeStateEncoder();
+    private final Outcome outcome = new Outcome();
+    private final ExchangeState state;
+
+    SenderSnapshot(final ExchangeState state) {
+        this.state = state;
+    }
+
+    void write(final SnapshotOutput output) {
+        final List<Sender> senders = state.senders.sorted();
+        senders.forEach(sender -> writeSender(output, sender));
+        senders.forEach(sender -> writeOutcomes(output, sender, new SnapshotKey()));
+    }
+
+    /** Writes one sender with its outcomes, and sets the key before each message. */
+    void copy(final SnapshotOutput output, final Sender sender, final SnapshotKey key) {
+        key.set(sender.epoch, 0);
+        writeSender(output, sender);
+        writeOutcomes(output, sender, key);
+    }
+
+    void read(final SenderStateDecoder decoder) {
+        final Account account = state.accounts.get(decoder.account());
+        check(decoder.account() == 0 || account != null, "a sender has no account");
+        final long window = decoder.window();
+        check(
+                window >= Sender.MIN_WINDOW && window <= CommandRules.MAX_GATEWAY_WINDOW && Long.bitCount(window) == 1,
+                "a sender has an invalid window");
+        final Hash256Decoder key = decoder.publicKey();
+        final Sender.Identity identity = new Sender.Identity(
+                new Bytes32(key.w0(), key.w1(), key.w2(), key.w3()),
+                decoder.account(),
+                decoder.actor(),
+                account == null ? 0 : account.master.id);
+        final Sender sender = new Sender(decoder.epoch(), identity, (int) window, decoder.lastUsed());
+        sender.discardBelow(decoder.oldestNumber());
+        state.senders.add(sender);
+    }
+
+    /** Restores an outcome. The last one of a sender also restores its high-water mark. */
+    void read(final SenderOutcomeStateDecoder decoder) {
+        final Sender sender = state.senders.get(decoder.epoch());
+        check(sender != null && sender.isNew(decoder.number()), "an outcome is outside its sender's window");
+        outcome.orderId = decoder.orderId();
+        outcome.filledQuantity = decoder.filledQuantity();
+        outcome.leavesQuantity = decoder.leavesQuantity();
+        outcome.filledNotional = decoder.filledNotional();
+        outcome.fee = decoder.fee();
+        outcome.firstSequence = decoder.firstSequence();
+        outcome.lastSequence = decoder.lastSequence();
+        outcome.time = decoder.time();
+        outcome.rejectReason = decoder.rejectReason();
+        outcome.orderStatus = decoder.orderStatus();
+        outcome.cancelReason = decoder.cancelReason();
+        sender.remember(decoder.number(), outcome);
+    }
+
+    private static void writeSender(final SnapshotOutput output, final Sender sender) {
+        final Bytes32 key = sender.identity.key();
+        new SenderStateEncoder()
+                .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .epoch(sender.epoch)
+                .account(sender.identity.account())
+                .actor(sender.identity.actor())
+                .oldestNumber(sender.oldestNumber())
+                .lastUsed(sender.lastUsed)
+                .window(sender.window)
+                .publicKey()
+                .w0(key.w0())
+                .w1(key.w1())
+                .w2(key.w2())
+                .w3(key.w3());
+        output.emit(SenderStateEncoder.BLOCK_LENGTH);
+    }
+
+    private void writeOutcomes(final SnapshotOutput output, final Sender sender, final SnapshotKey key) {
+        for (int i = 0; i < sender.span(); i++) {
+            final long number = sender.oldestNumber() + i;
+            if (sender.recall(number, outcome)) {
+                key.set(sender.epoch, number);
+                outcomeEncoder
+                        .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                        .epoch(sender.epoch)
+                        .number(number)
+                        .orderId(outcome.orderId)
+                        .filledQuantity(outcome.filledQuantity)
+                        .leavesQuantity(outcome.leavesQuantity)
+                        .filledNotional(outcome.filledNotional)
+                        .fee(outcome.fee)
+                        .firstSequence(outcome.firstSequence)
+                        .lastSequence(outcome.lastSequence)
+                        .time(outcome.time)
+                        .rejectReason(outcome.rejectReason)
+                        .orderStatus(outcome.orderStatus)
+                        .cancelReason(outcome.cancelReason);
+                output.emit(SenderOutcomeStateEncoder.BLOCK_LENGTH);
+            }
+        }
+    }
+}

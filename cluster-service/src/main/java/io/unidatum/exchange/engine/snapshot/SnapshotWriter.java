@@ -1,0 +1,149 @@
+package io.unidatum.exchange.engine.snapshot;
+
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountPosition;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the whole state at once, in its canonical order. It defines the state hash, and the bytes that a
+ * {@link SnapshotCapture} must reproduce. Allocates.
+ */
+public final class SnapshotWriter {
+    static final int FIRST_VERSION = 1;
+
+    /** The first snapshot version with API key expiry and network restrictions. */
+    static final int WITH_KEY_TERMS = 4;
+
+    /** The first snapshot version with sub-accounts. */
+    static final int WITH_FIRMS = 6;
+
+    static final int WITH_LASTING_STOPS = 7;
+    static final int WITH_CAPACITY = 8;
+    static final int WITH_SENDERS = 9;
+
+    private static final int WITH_LISTS_AND_LIMITS = 5;
+
+    private final ExchangeState state;
+    private final JournalFramer framer;
+
+    public SnapshotWriter(final ExchangeState state, final JournalFramer framer) {
+        this.state = state;
+        this.framer = framer;
+    }
+
+    /** Writes everything but SnapshotEnd and returns the state's hash. */
+    public long write(final SnapshotMessageSink sink) {
+        return writeState(sink).hash();
+    }
+
+    public void writeWithEnd(final SnapshotMessageSink sink) {
+        final SnapshotOutput output = writeState(sink);
+        output.end(output.count(), output.hash());
+    }
+
+    /** Writes the part of the state whose size does not depend on customer activity. */
+    public void writeSummary(final SnapshotOutput output) {
+        writeRegistries(output);
+        if (output.version() >= 3) {
+            new WithdrawalSnapshotWriter(output).rulesAndCounter(state.withdrawals);
+            new RetentionSnapshotWriter(output).write(state.retention);
+        }
+        new FeeSnapshot(state).writeSchedule(output);
+        PurgeSnapshot.write(output, state);
+    }
+
+    private void writeRegistries(final SnapshotOutput output) {
+        writeHeader(output);
+        CapacitySnapshot.write(output, state);
+        final RegistrySnapshotWriter registries = new RegistrySnapshotWriter(output);
+        registries.feeTiers(state.fees);
+        state.assets.sorted().forEach(registries::asset);
+        state.instruments.sorted().forEach(each -> registries.instrument(each, state.deadlines.instruments.time(each)));
+        state.principals.sorted().forEach(registries::principal);
+    }
+
+    private SnapshotOutput writeState(final SnapshotMessageSink sink) {
+        final SnapshotOutput output = new SnapshotOutput(sink, version());
+        writeRegistries(output);
+        final AccountSnapshotWriter accounts = new AccountSnapshotWriter(output);
+        final List<Account> allAccounts = state.accounts.sorted();
+        allAccounts.forEach(each -> accounts.account(each, state.deadlines.deadManTimers.time(each)));
+        state.apiKeys.sorted().forEach(new RegistrySnapshotWriter(output)::apiKey);
+        allAccounts.forEach(account -> accounts.balances(account, state.assets));
+        final OrderSnapshotWriter orders = new OrderSnapshotWriter(output);
+        final List<EngineOrder> listed =
+                state.hasOrderLists() ? ListSnapshot.orders(allAccounts, state.accountOrders) : List.of();
+        final Map<Instrument, List<EngineOrder>> pending = listed.stream()
+                .filter(order -> order.has(OrderFlag.PENDING))
+                .sorted(Comparator.comparingLong(order -> order.id))
+                .collect(Collectors.groupingBy(order -> order.instrument));
+        state.instruments.sorted().forEach(each -> orders.orders(each, pending.getOrDefault(each, List.of())));
+        CapacitySnapshot.writeDeposits(output, state.deposits.image());
+        new RequestSnapshotWriter(output).requests(state.requests);
+        final ProtectionSnapshotWriter protections = new ProtectionSnapshotWriter(output);
+        final List<AccountPosition> positions = state.positions.sorted();
+        positions.stream().filter(AccountPosition::hasPositionOrLimits).forEach(protections::position);
+        allAccounts.forEach(protections::connections);
+        if (output.version() >= 3) {
+            new WithdrawalSnapshotWriter(output).withdrawals(state.withdrawals, state.time);
+            new RetentionSnapshotWriter(output).write(state.retention);
+        }
+        new SpendingSnapshot(state).write(output, allAccounts);
+        listed.forEach(order -> ListSnapshot.write(output, order));
+        new FeeSnapshot(state).write(output);
+        new MakerSnapshot(state).write(output, positions);
+        allAccounts.stream().filter(account -> account.deadManCoversFirm).forEach(accounts::firmTimer);
+        new SenderSnapshot(state).write(output);
+        PurgeSnapshot.write(output, state);
+        return output;
+    }
+
+    /**
+     * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
+     * state hashes. Snapshot versions 1 to 9 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10 and 11 respectively.
+     */
+    public int version() {
+        if (state.hasGroups()) {
+            return WITH_SENDERS;
+        }
+        if (state.hasCapacityLimits()) {
+            return WITH_CAPACITY;
+        }
+        if (state.hasLastingStops()) {
+            return WITH_LASTING_STOPS;
+        }
+        if (state.hasFirms()) {
+            return WITH_FIRMS;
+        }
+        if (state.hasOrderLists()) {
+            return WITH_LISTS_AND_LIMITS;
+        }
+        return state.hasApiKeyTerms() ? WITH_KEY_TERMS : Math.min(state.encodingVersion, WITH_KEY_TERMS - 1);
+    }
+
+    private void writeHeader(final SnapshotOutput output) {
+        final SnapshotHeaderEncoder encoder = new SnapshotHeaderEncoder();
+        encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
+                .snapshotVersion(output.version())
+                .encodingVersion(state.encodingVersion)
+                .initialised(state.initialised ? BooleanType.TRUE : BooleanType.FALSE)
+                .lastSequence(framer.lastSequence())
+                .chainHash(framer.chainHash())
+                .journalPosition(framer.position())
+                .time(state.time)
+                .nextOrderId(state.nextOrderId)
+                .nextTradeId(state.nextTradeId);
+        state.clusterName.write(output.buffer(), encoder.offset() + SnapshotHeaderEncoder.clusterNameEncodingOffset());
+        output.emit(SnapshotHeaderEncoder.BLOCK_LENGTH);
+    }
+}

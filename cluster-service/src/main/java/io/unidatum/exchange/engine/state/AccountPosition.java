@@ -1,0 +1,53 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.protocol.Position;
+
+/** An account's state in one instrument: position, risk limits, open quantities and quotes. */
+public final class AccountPosition {
+    public final Account account;
+    public final Instrument instrument;
+    public final Position position = new Position();
+
+    /** The limits for this instrument; null if the account's defaults apply. */
+    public RiskLimits limits;
+
+    /** Open quantity of all buy orders, kept only while the account is {@link Account#limited}. */
+    public long openBuyLots;
+
+    /** Open quantity of all sell orders, kept only while the account is {@link Account#limited}. */
+    public long openSellLots;
+
+    /** The open orders of the last mass quote; null if there has been none. */
+    public Quotes quotes;
+
+    /** The market-maker protection; null if it is off. */
+    public MakerProtection protection;
+
+    /** The number of orders that refer to this object. */
+    int references;
+
+    /** Whether it counts against the exchange's capacity; see {@link AccountPositions#recount}. */
+    boolean isCounted;
+
+    /** Whether this position is queued for removal. It is removed only if it is still unused when it is dequeued. */
+    boolean isQueued;
+
+    /** Neighbours in the list that starts at {@link Account#firstPosition}. */
+    AccountPosition previous;
+
+    public AccountPosition next;
+
+    AccountPosition(final Account account, final Instrument instrument) {
+        this.account = account;
+        this.instrument = instrument;
+    }
+
+    /** Whether this position can be omitted from snapshots. */
+    boolean isBlank() {
+        return protection == null && !hasPositionOrLimits();
+    }
+
+    public boolean hasPositionOrLimits() {
+        return limits != null || !position.isBlank();
+    }
+}

@@ -1,0 +1,18 @@
+package io.unidatum.exchange.engine.state;
+
+/** An asset. Account balances are indexed by its slot. */
+public final class Asset {
+    public final int id;
+    /** The asset's name of up to eight characters, packed little-endian and zero padded. */
+    public final long name;
+
+    public final int slot;
+    /** The total balance of all accounts in this asset. It fits into 63 bits, so no single balance can overflow. */
+    public long supply;
+
+    Asset(final int id, final long name, final int slot) {
+        this.id = id;
+        this.name = name;
+        this.slot = slot;
+    }
+}

@@ -1,0 +1,59 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.engine.base.KeyedHash;
+import io.unidatum.exchange.engine.journal.JournalRetention;
+import io.unidatum.exchange.protocol.FeeSchedule;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+
+/** The entire replicated state except the journal's counters. Shared by the handlers and the snapshot code. */
+public final class ExchangeState extends VersionGates {
+    public final SnapshotBarrier barrier = new SnapshotBarrier();
+    public final AssetRegistry assets = new AssetRegistry();
+    public final InstrumentRegistry instruments = new InstrumentRegistry();
+    public final FeeSchedule fees = new FeeSchedule();
+    public final Principals principals = new Principals();
+    public final AccountRegistry accounts = new AccountRegistry(barrier);
+    public final ApiKeys apiKeys = new ApiKeys(barrier);
+    public final OrderPool orderPool = new OrderPool();
+    public final AccountOrderLists accountOrders = new AccountOrderLists(orderPool);
+    public final SpendingLimitRegistry spendingLimits = new SpendingLimitRegistry(barrier, accountOrders);
+    public final DepositRegistry deposits = new DepositRegistry();
+    public final Withdrawals withdrawals = new Withdrawals(barrier);
+    public final AccountPositions positions = new AccountPositions();
+    public final OpenQuantities openQuantities = new OpenQuantities(positions, accountOrders);
+    public final Connections connections = new Connections();
+    public final Senders senders = new Senders(barrier);
+    public final OpenOrders openOrders;
+    public final Deadlines deadlines = new Deadlines();
+    public final Purges purges = new Purges(deadlines);
+    public final JournalRetention retention = new JournalRetention();
+    public final CapacityRules capacity = new CapacityRules(this);
+    public final FixedText clusterName = new FixedText();
+    public final KeyedHash hashing;
+    public final RequestStore requests;
+
+    public boolean initialised;
+    public long time;
+    /** Incremented for each executed command and each run of scheduled actions. Not stored in snapshots. */
+    public long commandNumber;
+
+    public long nextOrderId = 1;
+    public long nextTradeId = 1;
+
+    private Account feeAccount;
+
+    public ExchangeState(final int maxRememberedRequests, final long hashKey) {
+        hashing = new KeyedHash(hashKey);
+        openOrders = new OpenOrders(orderPool, hashing, accountOrders, positions, openQuantities, barrier);
+        requests = new RequestStore(maxRememberedRequests, hashing, barrier);
+    }
+
+    /** The account that receives every fee. It exists from the genesis on. */
+    public Account feeAccount() {
+        if (feeAccount == null) {
+            feeAccount = accounts.get(ReservedAccounts.FEES);
+        }
+        return barrier.preserve(feeAccount);
+    }
+}

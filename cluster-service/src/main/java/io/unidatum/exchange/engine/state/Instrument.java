@@ -1,0 +1,248 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.book.BookOrder;
+import io.unidatum.exchange.book.BookPools;
+import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.MatchListener;
+import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.engine.base.Divisor;
+import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/** An instrument and its book. The book counts prices in ticks and quantities in lots. */
+public final class Instrument implements Timed {
+    public final long id;
+    /** A dense index that is local to this process and not part of the replicated state. */
+    public final int slot;
+
+    public final Asset base;
+    public final Asset quote;
+    public final long tickSize;
+    public final long lotSize;
+    public final Divisor tick;
+    public final Divisor lot;
+    /** The instrument's symbol, zero padded to 20 characters. */
+    public final DirectBuffer symbol;
+    /**
+     * The notional of one lot at a price of one tick, in base units of the quote asset. An order's exact notional is
+     * its ticks times its lots times this value.
+     */
+    public final long notionalPerTickLot;
+
+    /** The minimum order notional, expressed as ticks times lots. */
+    private final long minTickLots;
+
+    public final MatchingBook<EngineOrder> book;
+    public long sequence;
+    /** The last trade price; 0 if the instrument has never traded. */
+    public long lastPrice;
+
+    public long maxOrderQuantity;
+    /** The price protection band of market orders, in parts per million. */
+    public int protectionBand;
+    /** The price collar in parts per million of the last price; 0 if there is none. */
+    public int collar;
+    /** The duration of a halt caused by the collar; 0 means until an operator ends it. */
+    public long haltDurationNs;
+    /** The duration of the auction after a timed halt; 0 if there is none. */
+    public long auctionDurationNs;
+
+    public InstrumentStatus status = InstrumentStatus.OPEN;
+    /** Whether the instrument is not OPEN, has a price collar or is being purged. If not, orders skip those checks. */
+    public boolean isRestricted;
+
+    /** The collar's reference price, and the number of the command for which it was captured. */
+    public long collarReference;
+
+    public long collarCommand;
+
+    public final TriggerBook triggers = new TriggerBook();
+    public final Expiries expiries = new Expiries();
+    /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
+    public long lowestTraded = Long.MAX_VALUE;
+
+    public long highestTraded;
+    /** Whether this instrument is queued to have its triggered orders executed; see {@code TriggerCascade}. */
+    public boolean inCascade;
+
+    public Instrument nextInCascade;
+
+    private Purge purge;
+    private long restoredOrders;
+    private int heapIndex = NOT_TIMED;
+
+    Instrument(
+            final InstrumentTerms terms,
+            final int slot,
+            final MatchListener<EngineOrder> listener,
+            final BookPools pools) {
+        this.slot = slot;
+        id = terms.id();
+        base = terms.base();
+        quote = terms.quote();
+        tickSize = terms.tickSize();
+        lotSize = terms.lotSize();
+        tick = new Divisor(tickSize);
+        lot = new Divisor(lotSize);
+        maxOrderQuantity = terms.maxOrderQuantity();
+        protectionBand = terms.protectionBand();
+        symbol = terms.symbol();
+        notionalPerTickLot = Money.notionalPerTickLot(tickSize, lotSize);
+        minTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
+        book = new MatchingBook<>(listener, pools);
+    }
+
+    @Override
+    public long timedId() {
+        return id;
+    }
+
+    @Override
+    public int heapIndex() {
+        return heapIndex;
+    }
+
+    @Override
+    public void heapIndex(final int index) {
+        heapIndex = index;
+    }
+
+    public void status(final InstrumentStatus newStatus) {
+        status = newStatus;
+        updateRestriction();
+    }
+
+    /** Whether a {@link Purge} is in progress, during which the instrument accepts no orders and does not trade. */
+    public boolean isPurging() {
+        return purge != null;
+    }
+
+    /** The purge in progress, or null. */
+    public Purge purge() {
+        return purge;
+    }
+
+    /** Called only by {@link Purges}. */
+    void purge(final Purge newPurge) {
+        purge = newPurge;
+        updateRestriction();
+    }
+
+    /** Sets the configurable rules. The quantity is in protocol units; band and collar are in parts per million. */
+    public void rules(
+            final long newMaxOrderQuantity,
+            final int newProtectionBand,
+            final int newCollar,
+            final long newHaltDurationNs,
+            final long newAuctionDurationNs) {
+        maxOrderQuantity = newMaxOrderQuantity;
+        protectionBand = newProtectionBand;
+        collar = newCollar;
+        haltDurationNs = newHaltDurationNs;
+        auctionDurationNs = newAuctionDurationNs;
+        updateRestriction();
+    }
+
+    /** Puts an order at the back of its price level. The caller writes OrderRested next. */
+    public void rest(final EngineOrder order) {
+        book.rest(order);
+        onQueued(order);
+    }
+
+    /** Notes that the instrument's next event puts an order at the back of its price level. */
+    public void onQueued(final EngineOrder order) {
+        order.priority = sequence + 1;
+    }
+
+    /**
+     * Puts an order from a snapshot at the back of its price level.
+     *
+     * @param publicId 0 if the snapshot has none. A counter then gives the order its priority, which stays below that
+     *     of later orders because orders cannot outnumber the past events.
+     */
+    public void restore(final EngineOrder order, final long publicId) {
+        book.rest(order);
+        order.priority = publicId == 0 ? ++restoredOrders : publicId;
+    }
+
+    /** Passes each resting order to a consumer that leaves it in the book: bids, then asks, in price-time priority. */
+    public void forEachResting(final Consumer<EngineOrder> consumer) {
+        for (final BookSide side : BookSide.values()) {
+            for (PriceLevel level = book.best(side); level != null; level = book.worse(side, level)) {
+                for (BookOrder order = level.first(); order != null; order = order.behind()) {
+                    consumer.accept((EngineOrder) order);
+                }
+            }
+        }
+    }
+
+    /**
+     * Numbers the resting orders from 1, as a reader of an older snapshot does. Until public ids become replicated
+     * state, they depend on the snapshot from which a node has started.
+     */
+    public void assignPublicIds(final SnapshotBarrier barrier) {
+        restoredOrders = 0;
+        forEachResting(order -> barrier.preserve(order).priority = ++restoredOrders);
+    }
+
+    /** Records a trade price, given in ticks. */
+    public void traded(final long ticks) {
+        lastPrice = price(ticks);
+        lowestTraded = Math.min(lowestTraded, ticks);
+        highestTraded = Math.max(highestTraded, ticks);
+    }
+
+    /** Prefetches this instrument's fields; see {@code Lookahead}. */
+    public long touch() {
+        return tickSize + collarReference + (isRestricted ? 1 : 0) + (triggers == null ? 1 : 0);
+    }
+
+    public long nextSequence() {
+        return ++sequence;
+    }
+
+    public long ticks(final long price) {
+        return tick.divide(price);
+    }
+
+    public long lots(final long quantity) {
+        return lot.divide(quantity);
+    }
+
+    public long price(final long ticks) {
+        return ticks * tickSize;
+    }
+
+    public long quantity(final long lots) {
+        return lots * lotSize;
+    }
+
+    public long notional(final long ticks, final long lots) {
+        return Money.multiply(Money.multiply(ticks, lots), notionalPerTickLot);
+    }
+
+    /** Whether an order is below the minimum notional. */
+    public boolean isTooSmall(final long ticks, final long lots) {
+        // The product cannot overflow, because neither factor exceeds 1,000 at that point.
+        return ticks < minTickLots && lots < minTickLots && ticks * lots < minTickLots;
+    }
+
+    /** Whether more lots can be added without the side's resting and waiting quantity exceeding 63 bits. */
+    public boolean hasRoomFor(final EngineOrder order, final long moreLots) {
+        return hasRoomFor(order.side(), moreLots);
+    }
+
+    /** Whether more lots fit on a side without overflowing its total. A decrease always fits. */
+    public boolean hasRoomFor(final BookSide side, final long moreLots) {
+        final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
+        return moreLots <= 0 || open != Money.OVERFLOW && moreLots <= lot.maxQuotient - open;
+    }
+
+    private void updateRestriction() {
+        isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isPurging();
+    }
+}

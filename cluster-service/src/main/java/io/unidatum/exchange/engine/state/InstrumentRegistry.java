@@ -1,0 +1,68 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.book.BookPools;
+import io.unidatum.exchange.book.MatchListener;
+import io.unidatum.exchange.engine.base.EngineLimits;
+import java.util.Collection;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** All instruments, by id. */
+public final class InstrumentRegistry {
+    /** Ids below this, which operators normally choose, index directly into an array. */
+    private static final int DIRECT_IDS = 1 << 12;
+
+    private final Instrument[] direct = new Instrument[DIRECT_IDS];
+    private final BookPools bookPools = new BookPools();
+    private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
+    private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
+
+    public Instrument get(final long id) {
+        return id >= 0 && id < DIRECT_IDS ? direct[(int) id] : byId.get(id);
+    }
+
+    /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
+    public long lastPrice(final int baseAsset, final int quoteAsset) {
+        final Instrument instrument = byAssets.get(key(baseAsset, quoteAsset));
+        return instrument == null ? 0 : instrument.lastPrice;
+    }
+
+    public int size() {
+        return byId.size();
+    }
+
+    public boolean isFull() {
+        return byId.size() >= EngineLimits.MAX_INSTRUMENTS;
+    }
+
+    public boolean hasSymbol(final DirectBuffer symbol) {
+        for (final Instrument instrument : sorted.values()) {
+            if (instrument.symbol.equals(symbol)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
+        final Instrument instrument = new Instrument(terms, byId.size(), listener, bookPools);
+        byId.put(instrument.id, instrument);
+        if (instrument.id < DIRECT_IDS) {
+            direct[(int) instrument.id] = instrument;
+        }
+        byAssets.put(key(instrument.base.id, instrument.quote.id), instrument);
+        sorted.put(instrument.id, instrument);
+        return instrument;
+    }
+
+    /** All instruments by ascending id. */
+    public Collection<Instrument> sorted() {
+        return sorted.values();
+    }
+
+    private static long key(final int baseAsset, final int quoteAsset) {
+        return (long) baseAsset << Integer.SIZE | quoteAsset;
+    }
+}

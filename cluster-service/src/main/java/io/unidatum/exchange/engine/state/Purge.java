@@ -1,0 +1,53 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.engine.base.IdHeap;
+
+/**
+ * The unfinished removal of an instrument's orders: those that have expired, and those on the sides that an operator's
+ * mass cancel covers. The instrument accepts no orders and does not trade meanwhile. Every open order on a covered side
+ * is therefore still to be cancelled, and the sides are all that a snapshot needs.
+ */
+public final class Purge {
+    public final Instrument instrument;
+
+    /** The ids of the buy orders to cancel, some of which may have closed since; null if the side is not covered. */
+    private IdHeap buys;
+
+    private IdHeap sells;
+
+    Purge(final Instrument instrument) {
+        this.instrument = instrument;
+    }
+
+    public boolean covers(final boolean isBuy) {
+        return (isBuy ? buys : sells) != null;
+    }
+
+    /** Covers a side, given the ids of all its open orders. */
+    public void cover(final boolean isBuy, final IdHeap ids) {
+        if (isBuy) {
+            buys = ids;
+        } else {
+            sells = ids;
+        }
+    }
+
+    /** Returns the open order with the lowest id on the covered sides, or null if none is left. */
+    public EngineOrder firstCovered(final OpenOrders openOrders) {
+        final EngineOrder buy = firstOpen(buys, openOrders);
+        final EngineOrder sell = firstOpen(sells, openOrders);
+        return buy == null || sell != null && sell.id < buy.id ? sell : buy;
+    }
+
+    /** Closed orders must not count towards a slice, because a node that has loaded a snapshot lacks their ids. */
+    private static EngineOrder firstOpen(final IdHeap ids, final OpenOrders openOrders) {
+        while (ids != null && !ids.isEmpty()) {
+            final EngineOrder order = openOrders.get(ids.first());
+            if (order != null) {
+                return order;
+            }
+            ids.removeFirst();
+        }
+        return null;
+    }
+}

@@ -1,0 +1,55 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.engine.base.EngineLimits;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/** The purges in progress, in the order in which they take turns. */
+public final class Purges {
+    /** Tests lower this and the slice size, so that short histories have purges. */
+    public int threshold = EngineLimits.PURGE_THRESHOLD;
+
+    public int sliceSize = EngineLimits.SLICE_SIZE;
+
+    private final Queue<Purge> queue = new ArrayDeque<>();
+    private final Deadlines deadlines;
+
+    Purges(final Deadlines deadlines) {
+        this.deadlines = deadlines;
+    }
+
+    public boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    /** The purge whose turn it is. There must be one. */
+    public Purge first() {
+        return queue.element();
+    }
+
+    public void forEach(final Consumer<Purge> consumer) {
+        queue.forEach(consumer);
+    }
+
+    /** Returns an instrument's purge, which begins at the back of the queue unless it is already in progress. */
+    public Purge begin(final Instrument instrument) {
+        if (!instrument.isPurging()) {
+            instrument.purge(new Purge(instrument));
+            queue.add(instrument.purge());
+            deadlines.scheduleExpiries(instrument);
+        }
+        return instrument.purge();
+    }
+
+    /** Moves the first purge to the back of the queue. */
+    public void endTurn() {
+        queue.add(queue.remove());
+    }
+
+    public void endFirst() {
+        final Instrument instrument = queue.remove().instrument;
+        instrument.purge(null);
+        deadlines.scheduleExpiries(instrument);
+    }
+}

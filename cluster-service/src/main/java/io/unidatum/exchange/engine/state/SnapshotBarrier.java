@@ -1,0 +1,98 @@
+package io.unidatum.exchange.engine.state;
+
+/**
+ * The write barrier of a snapshot in progress; see {@code SnapshotCapture}. Code must preserve an item before it
+ * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
+ * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
+ * costs only a null check.
+ */
+public final class SnapshotBarrier {
+    /** A snapshot in progress. Each method copies an item, unless the snapshot already has it. */
+    public interface Capture {
+        void preserve(Account account);
+
+        void preserve(EngineOrder order);
+
+        void preserve(Sender sender);
+
+        void preserve(KeySpendingLimit limit);
+
+        void preserveApiKey(long id);
+
+        void preserveDay(WithdrawalDays.Key day);
+
+        void preserveRequests(int slot);
+
+        /** Scans until it has visited this many items or copied this many messages. Returns whether it is done. */
+        boolean advance(int limit);
+    }
+
+    /** The snapshot in progress, or null. */
+    public Capture capture;
+
+    /** Counts the snapshots begun. Not part of the replicated state. */
+    public int number;
+
+    /** Preserves an account, which may be null, and its master. Returns the account. */
+    public Account preserve(final Account account) {
+        if (capture != null && account != null) {
+            capture.preserve(account);
+        }
+        return account;
+    }
+
+    /** Preserves an order, which may be null, its account and the orders tied to it. Returns the order. */
+    public EngineOrder preserve(final EngineOrder order) {
+        if (capture != null && order != null) {
+            capture.preserve(order);
+        }
+        return order;
+    }
+
+    /** Preserves a sender, which may be null. Returns the sender. */
+    public Sender preserve(final Sender sender) {
+        if (capture != null && sender != null) {
+            capture.preserve(sender);
+        }
+        return sender;
+    }
+
+    public void preserve(final KeySpendingLimit limit) {
+        if (capture != null) {
+            capture.preserve(limit);
+        }
+    }
+
+    /**
+     * Preserves the owner of a deadline. Instruments need no barrier, because a snapshot begins by copying them. An
+     * expired order is preserved when it is cancelled.
+     */
+    public void preserveTimed(final Timed item) {
+        if (item instanceof Account account) {
+            preserve(account);
+        } else if (item instanceof WatchedConnection connection) {
+            preserve(connection.account);
+        } else if (item instanceof FirmVolume volume) {
+            preserve(volume.master);
+        }
+    }
+
+    void preserveApiKey(final long id) {
+        if (capture != null) {
+            capture.preserveApiKey(id);
+        }
+    }
+
+    void preserveDay(final WithdrawalDays.Key key) {
+        if (capture != null) {
+            capture.preserveDay(key);
+        }
+    }
+
+    /** Preserves one list of the {@link RequestWheel}. Appending to a list needs no barrier. */
+    void preserveRequests(final int slot) {
+        if (capture != null) {
+            capture.preserveRequests(slot);
+        }
+    }
+}

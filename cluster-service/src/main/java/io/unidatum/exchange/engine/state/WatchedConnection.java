@@ -1,0 +1,51 @@
+package io.unidatum.exchange.engine.state;
+
+/** A logical connection that is subject to cancel-on-disconnect. */
+public final class WatchedConnection implements Timed {
+    public final Account account;
+    /** The connection id, treated as unsigned. */
+    public final long id;
+    /** The client session that currently owns the connection. */
+    public long sessionId;
+
+    public long gracePeriodNs;
+    /** The cluster session through which the connection was opened. */
+    public long clusterSessionId;
+    /** The cluster time (ns) at which the orders of a lost connection are cancelled; 0 if it is not lost. */
+    public long deadline;
+
+    /** The account's next connection, in order of unsigned id. */
+    public WatchedConnection next;
+
+    private int heapIndex = NOT_TIMED;
+
+    WatchedConnection(final Account account, final long id) {
+        this.account = account;
+        this.id = id;
+    }
+
+    public boolean isLost() {
+        return deadline != 0;
+    }
+
+    @Override
+    public long timedId() {
+        return account.id;
+    }
+
+    @Override
+    public long timedSubId() {
+        // Flip the sign bit, so that a signed comparison gives the unsigned order.
+        return id ^ Long.MIN_VALUE;
+    }
+
+    @Override
+    public int heapIndex() {
+        return heapIndex;
+    }
+
+    @Override
+    public void heapIndex(final int index) {
+        heapIndex = index;
+    }
+}

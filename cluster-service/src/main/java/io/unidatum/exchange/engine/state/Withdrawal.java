@@ -1,0 +1,15 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.engine.base.FixedText;
+
+/**
+ * An open withdrawal. Its amount and fee are held until it completes or fails.
+ *
+ * @param time the cluster time of the request, in ns.
+ */
+public record Withdrawal(long id, Account account, Asset asset, long amount, long fee, long time, FixedText address) {
+    /** Returns the amount plus the fee. The sum cannot overflow, because the account's balance covered it. */
+    public long hold() {
+        return amount + fee;
+    }
+}

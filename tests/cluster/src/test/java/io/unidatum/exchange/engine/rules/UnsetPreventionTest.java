@@ -1,0 +1,84 @@
+package io.unidatum.exchange.engine.rules;
+
+import static io.unidatum.exchange.engine.fixture.EngineFixture.DEC_USD;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.accept;
+import static io.unidatum.exchange.engine.fixture.EngineFixture.d;
+import static io.unidatum.exchange.engine.fixture.MarketFixture.MAKER;
+import static io.unidatum.exchange.engine.fixture.OrderMessage.limit;
+import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
+import static io.unidatum.exchange.sbe.common.Side.BUY;
+import static io.unidatum.exchange.sbe.common.Side.SELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.fixture.Commands;
+import io.unidatum.exchange.engine.fixture.MarketFixture;
+import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.sbe.order.NewOcoEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests a self-trade prevention mode of 0, which most generated codecs send if the field was not set. */
+class UnsetPreventionTest {
+    private final MarketFixture market = MarketFixture.newest();
+
+    @Test
+    void shouldMeanTheDefaultOfEachOrder() {
+        accept(send(market, limit(BUY, "1", "90"), NewOrderEncoder.selfTradePreventionEncodingOffset()));
+        accept(send(
+                market,
+                stop(SELL, "1", "80").flags(OrderFlag.PERSISTENT),
+                NewOrderEncoder.selfTradePreventionEncodingOffset()));
+        accept(send(market, UnsetPreventionTest::quote, MassQuoteEncoder.selfTradePreventionEncodingOffset()));
+        accept(send(market, UnsetPreventionTest::pair, NewOcoEncoder.selfTradePreventionEncodingOffset()));
+
+        assertThat(IntStream.rangeClosed(1, 5).mapToObj(id -> market.exchange
+                        .machine
+                        .state()
+                        .openOrders
+                        .get(id)
+                        .prevention()
+                        .name()))
+                .containsExactly("CANCEL_NEWEST", "CANCEL_OLDEST", "CANCEL_NEWEST", "CANCEL_NEWEST", "CANCEL_NEWEST");
+    }
+
+    @Test
+    void shouldBeRejectedInOlderEncodings() {
+        final MarketFixture older = new MarketFixture();
+
+        older.assertRejected(
+                RejectReason.UNKNOWN_ENUM_VALUE,
+                send(older, limit(BUY, "1", "90"), NewOrderEncoder.selfTradePreventionEncodingOffset()));
+    }
+
+    private static byte[] quote(final Commands commands) {
+        return commands.massQuote(DEC_USD, 0, SelfTradePrevention.NULL_VAL, new Level(BUY, d("89"), d("1")));
+    }
+
+    private static byte[] pair(final Commands commands) {
+        commands.next()
+                .newOco()
+                .instrumentId(DEC_USD)
+                .side(SELL)
+                .timeInForce(TimeInForce.GTC)
+                .quantity(d("1"))
+                .limitPrice(d("110"))
+                .stopPrice(d("80"));
+        return commands.message();
+    }
+
+    private static Response send(final MarketFixture target, final Function<Commands, byte[]> command, final int fieldOffset) {
+        return target.exchange.trade(MAKER, command.andThen(message -> {
+            message[MessageHeaderEncoder.ENCODED_LENGTH + fieldOffset] = 0;
+            return message;
+        }));
+    }
+}
