@@ -4,8 +4,8 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 
-/** A source of journal frames: the cluster's archives, or a stub in tests. */
-interface JournalSource {
+/** A source of journal frames: the cluster's archives, or a stub in tests and benchmarks. */
+public interface JournalSource {
     /** Starts reading after a point. One thread polls and closes the feed; the handler is called from its polls. */
     Feed open(JournalPoint startAfter, JournalHandler handler);
 

@@ -149,8 +149,8 @@ public final class LedgerAdapter implements AutoCloseable {
         return adapter.start();
     }
 
-    /** Starts an adapter over any journal, for tests. */
-    static LedgerAdapter launch(
+    /** Starts an adapter over any journal, for tests and benchmarks. */
+    public static LedgerAdapter launch(
             final LedgerContext context, final JournalSource source, final WriteStep.Listener steps) {
         return launch(context, source, steps, null);
     }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 /** The steps of writing a batch and of switching the layout, at which tests inject failures. */
-enum WriteStep {
+public enum WriteStep {
     /** Nothing has been sent. */
     BEFORE_POSITION,
     /** The position has been moved in the open transaction. */
@@ -23,7 +23,7 @@ enum WriteStep {
 
     /** Notified at each step, before the writer continues. */
     @FunctionalInterface
-    interface Listener {
+    public interface Listener {
         /** A listener that does nothing. */
         Listener NONE = step -> {};
 

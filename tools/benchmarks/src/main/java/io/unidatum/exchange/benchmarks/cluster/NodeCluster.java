@@ -13,8 +13,6 @@ import java.util.Map;
 
 /** A cluster whose members run as separate processes. */
 public final class NodeCluster implements AutoCloseable {
-    private static final String RELEASED_PROGRAM = "io.unidatum.exchange.node.BenchmarkNode";
-
     private final List<LaunchedProcess> nodes = new ArrayList<>();
     private final List<MemberEndpoints> members;
 
@@ -43,16 +41,7 @@ public final class NodeCluster implements AutoCloseable {
                     BenchmarkNode.FRAME_LENGTH, Integer.toString(frameLength),
                     BenchmarkNode.FOLDER, folder.resolve("node-" + i).toString()));
             settings.putAll(more);
-            nodes.add(new LaunchedProcess("node", program(), settings, folder.resolve("node-" + i + ".txt")));
-        }
-    }
-
-    /** The nodes of an earlier build run that build's own program, which 0.3.0 has in the node's package. */
-    private static Class<?> program() {
-        try {
-            return Class.forName(RELEASED_PROGRAM, false, NodeCluster.class.getClassLoader());
-        } catch (final ClassNotFoundException ex) {
-            return BenchmarkNode.class;
+            nodes.add(new LaunchedProcess("node", BenchmarkNode.class, settings, folder.resolve("node-" + i + ".txt")));
         }
     }
 

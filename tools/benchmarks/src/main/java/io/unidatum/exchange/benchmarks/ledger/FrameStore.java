@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.engine.JournalSink;
+import io.unidatum.exchange.ledger.JournalSource;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * An off-heap, in-memory journal with the same read interface as the archive. One thread appends and one reads, from
  * the start or from a previous position. Frames can be withheld from the reader.
  */
-public final class FrameStore implements JournalSink {
+public final class FrameStore implements JournalSource, JournalSink {
     private static final int CHUNK_LENGTH = 1 << 26;
     /** The size of a frame's prefix: its length, and the sequence, position and chain hash after the frame. */
     private static final int PREFIX = 4 + 3 * Long.BYTES + 4;
@@ -37,7 +38,7 @@ public final class FrameStore implements JournalSink {
 
     /** Starts a ledger adapter that reads from this store. */
     public LedgerAdapter launch(final LedgerContext context, final StepTimes steps) {
-        return LedgerHooks.launch(context, this, steps);
+        return LedgerAdapter.launch(context, this, steps);
     }
 
     @Override
@@ -79,17 +80,16 @@ public final class FrameStore implements JournalSink {
         visible = frames;
     }
 
-    /** Starts reading after a point. */
-    Feed open(final JournalPoint startAfter, final JournalHandler handler) {
-        return new Feed(startAfter, handler);
+    @Override
+    public Feed open(final JournalPoint startAfter, final JournalHandler handler) {
+        return new StoreFeed(startAfter, handler);
     }
 
     private UnsafeBuffer last() {
         return chunks.get(chunks.size() - 1);
     }
 
-    /** An open reader, which one thread polls. */
-    final class Feed {
+    private final class StoreFeed implements Feed {
         private final JournalHandler handler;
         private final FrameReader frame = new FrameReader();
         private final long startSequence;
@@ -98,13 +98,14 @@ public final class FrameStore implements JournalSink {
         private int offset;
         private long read;
 
-        private Feed(final JournalPoint startAfter, final JournalHandler handler) {
+        private StoreFeed(final JournalPoint startAfter, final JournalHandler handler) {
             this.handler = handler;
             startSequence = startAfter.sequence();
             status = ReaderCalls.connected(startAfter);
         }
 
-        int poll() {
+        @Override
+        public int poll() {
             int work = 0;
             while (work < FRAMES_PER_POLL && read < visible) {
                 UnsafeBuffer buffer = chunks.get(chunk);
@@ -126,8 +127,12 @@ public final class FrameStore implements JournalSink {
             return work;
         }
 
-        JournalReaderStatus status() {
+        @Override
+        public JournalReaderStatus status() {
             return status;
         }
+
+        @Override
+        public void close() {}
     }
 }
