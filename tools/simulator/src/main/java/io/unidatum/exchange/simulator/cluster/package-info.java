@@ -3,7 +3,7 @@
  * under faults that a seed or a script decides.
  *
  * <p>Start with {@code SimulatedCluster}. {@code Years}, {@code Scripts} and {@code Search} inflict the faults;
- * {@code HistoryChecker}, {@code RaftInvariants}, {@code Exits} and {@code OrderedFlow} check the outcome. The drills
- * and their workers run outside the simulation, and enter it through {@code Simulator}.
+ * {@code HistoryChecker}, {@code RaftInvariants}, {@code ExitChecker} and {@code OrderedFlow} check the outcome. The
+ * drills and their workers run outside the simulation, and enter it through {@code Simulator}.
  */
 package io.unidatum.exchange.simulator.cluster;
