@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -87,6 +88,20 @@ class DependencyDirectionTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(concat(EDGES, ROOT + "client..", ROOT + "cli.."));
+
+    /** The types of the engine's inner packages that a host needs in order to call the state machine. */
+    private static final String ENGINE_HOST_TYPES = ".*\\.(Bytes32|FrameSink|JournalRetention|KeyedSnapshotSink"
+            + "|SenderCheck|SnapshotKey|SnapshotMessageSink);?";
+
+    /** The classes of these packages are public only because the engine's packages use each other. */
+    @ArchTest
+    static final ArchRule INNER_PACKAGES_OF_THE_ENGINE_ARE_PRIVATE = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "engine..")
+            .should()
+            .dependOnClassesThat(resideInAPackage(ROOT + "engine..")
+                    .and(resideOutsideOfPackage(ROOT + "engine"))
+                    .and(not(nameMatching(ENGINE_HOST_TYPES))));
 
     @ArchTest
     static final ArchRule CLIENT_KNOWS_NO_SERVICE_AND_NO_EDGE = noClasses()
