@@ -1,26 +1,31 @@
 /**
  * The exchange's deterministic state machine, which turns commands into responses and journal frames. Start with
- * {@link io.unidatum.exchange.engine.ExchangeStateMachine}. The package is flat so that nearly all classes can be
- * package-private. They fall into these groups:
+ * {@link io.unidatum.exchange.engine.ExchangeStateMachine}. The packages below it are listed from the top down, and
+ * each may use only those that follow it:
  *
  * <ul>
- *   <li>Dispatch: {@code GroupExecutor}, {@code CommandExecutor}, {@code AccessPolicy}, {@code CommandRouter} and the
- *       {@code *Handler} classes.
- *   <li>State: {@code ExchangeState} with its registries, accounts, instruments and orders. {@code TradingOrder} and
- *       {@code TradingAccount} explain their layout in memory.
- *   <li>Order validation: {@code OrderDraft}, {@code NewOrderRules}, {@code RiskRules} and {@code MarketAccess}.
- *   <li>Matching: {@code OrderExecution}, {@code TradeSettlement} and {@code CallAuction}.
- *   <li>Conditional orders and lists: {@code TriggerBook}, {@code TriggerCascade}, {@code Exits} and
- *       {@code StopLosses}.
- *   <li>Scheduled actions: {@code Deadlines} and {@code DueWork}.
- *   <li>Cancelling many orders: {@code MassCancellation}, and {@code BulkCancellation} for sets that need slices.
- *   <li>Deduplication of retries: {@code Senders} by number, and {@code RequestStore} by request id.
- *   <li>Output: {@code JournalFramer}, the {@code *Events} classes and {@code ResponseWriter}.
- *   <li>Snapshots: {@code SnapshotWriter} and {@code SnapshotReader}.
- *   <li>Prefetching: {@code Lookahead}.
+ *   <li>{@code dispatch} checks what all commands share, recognises retries and finds a command's handler.
+ *   <li>{@code prefetch} loads the data of upcoming commands into the CPU cache.
+ *   <li>{@code handler} executes commands, in a subpackage each for orders, accounts and administration.
+ *   <li>{@code snapshot} writes and restores the state.
+ *   <li>{@code matching} executes, triggers, settles and cancels orders.
+ *   <li>{@code rules} validates orders.
+ *   <li>{@code events} encodes what has happened.
+ *   <li>{@code state} holds accounts, instruments, orders, deadlines and the outcomes of recent commands.
+ *   <li>{@code journal} packs events into frames, and decides how long they are kept.
+ *   <li>{@code command} reads a command's headers.
+ *   <li>{@code base} has arithmetic, text fields and hash tables.
  * </ul>
  *
- * <p>May use the JDK, Agrona, the generated codecs, {@code protocol} and {@code book}. Must not use Aeron, clocks,
- * files or logging.
+ * <p>Their classes are public only for each other and for tests. Other production code may use this package, and the
+ * types that a host needs to call it: {@code SenderCheck}, {@code JournalRetention}, {@code KeyedSnapshotSink},
+ * {@code SnapshotKey}, and the supertypes of the classes here. {@code DependencyDirectionTest} checks that.
+ *
+ * <p>The classes of this package must keep their names, because the benchmarks also run on the jars of earlier builds.
+ * That is why {@code JournalSink}, {@code SnapshotSink} and {@code PrincipalKey} are here, and the layers below use
+ * their supertypes.
+ *
+ * <p>The engine may use the JDK, Agrona, the generated codecs, {@code protocol} and {@code book}. It must not use
+ * Aeron, clocks, files or logging.
  */
 package io.unidatum.exchange.engine;

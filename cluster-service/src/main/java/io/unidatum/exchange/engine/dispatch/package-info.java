@@ -1,0 +1,7 @@
+/**
+ * Takes a command to its handler, and encodes the response. {@link io.unidatum.exchange.engine.dispatch.GroupExecutor}
+ * checks its number, {@link io.unidatum.exchange.engine.dispatch.CommandExecutor} its sender and request id, and
+ * {@link io.unidatum.exchange.engine.dispatch.CommandRouter} finds the handler. {@code DueWork} runs the scheduled
+ * actions.
+ */
+package io.unidatum.exchange.engine.dispatch;

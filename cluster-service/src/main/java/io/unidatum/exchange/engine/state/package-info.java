@@ -1,0 +1,12 @@
+/**
+ * The replicated state. Start with {@link io.unidatum.exchange.engine.state.ExchangeState}, which holds the registries
+ * of accounts, instruments and orders. {@link io.unidatum.exchange.engine.state.VersionGates} says which rules the
+ * encoding version enables.
+ *
+ * <p>{@code TradingOrder} and {@code TradingAccount} explain the layout in memory. {@code TriggerBook} holds
+ * conditional orders, and {@code Deadlines} the scheduled actions. {@code Senders} recognises retries by number, and
+ * {@code RequestStore} by request id.
+ *
+ * <p>Code must pass an item to the {@link io.unidatum.exchange.engine.state.SnapshotBarrier} before changing it.
+ */
+package io.unidatum.exchange.engine.state;
