@@ -28,7 +28,7 @@ class ArchitectureTest {
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(ExchangeNode.class, MatchingBook.class, Ed25519Key.class, Side.class);
 
-    /** Selects the jars or folders that a node consists of. The fixtures on the class path share their packages. */
+    /** Selects the jars or folders that a node consists of. The class path also holds fixtures and tests. */
     static final class NodeModules implements ImportOption {
         private static final List<String> ROOTS = ONE_OF_EACH_MODULE.stream()
                 .map(type ->

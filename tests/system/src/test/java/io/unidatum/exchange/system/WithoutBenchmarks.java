@@ -3,10 +3,7 @@ package io.unidatum.exchange.system;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
-/**
- * Excludes {@code tools/benchmarks} and its fixtures. Benchmarks may use any part of the exchange, and some share the
- * package of the code that they measure.
- */
+/** Excludes {@code tools/benchmarks} and its fixtures. Benchmarks may use any part of the exchange. */
 public final class WithoutBenchmarks implements ImportOption {
     public WithoutBenchmarks() {}
 
