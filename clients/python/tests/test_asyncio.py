@@ -31,7 +31,7 @@ class AsyncClientTest(RelayedTest, unittest.IsolatedAsyncioTestCase):
         self.assertCountEqual(left, names)
         self.assertEqual((await self.client.get_quotes(SYMBOL))["symbol"], SYMBOL)
 
-    async def test_tells_a_request_in_doubt_from_one_that_never_left(self) -> None:
+    async def test_treats_unsent_and_doubtful_requests_differently(self) -> None:
         impatient = await self.enterAsyncContext(AsyncClient(self.relay.url, retry_for=0))
         self.relay.passes_response = lambda _: False
         with self.assertRaisesRegex(ExchangeError, "^IN_DOUBT"):

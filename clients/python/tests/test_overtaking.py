@@ -70,7 +70,7 @@ class OvertakingTest(unittest.TestCase):
         self.client.place_order(symbol=SYMBOL, side="buy", type="limit", quantity=1, price=1)
         self.assertEqual(responses, [{"cancelled_orders": 1}])
 
-    def test_says_so_if_the_order_is_still_on_the_way(self) -> None:
+    def test_raises_in_doubt_if_the_order_is_still_in_flight(self) -> None:
         self.arrives_after_cancel = False
         self.pool.submit(self.client.place_order, symbol=SYMBOL, side="buy", type="limit", quantity=1, price=1)
         self.on_the_way.wait()

@@ -36,7 +36,7 @@ class SdkTest(RelayedTest):
         order = bid(self.relayed)
         self.assertEqual(open_orders(), [order["order_id"]])
 
-    def test_tells_a_request_in_doubt_from_one_that_never_left(self) -> None:
+    def test_treats_unsent_and_doubtful_requests_differently(self) -> None:
         impatient = Client(self.relay.url, retry_for=0)
         self.relay.passes_response = lambda _: False
         self.assert_fails("IN_DOUBT", lambda: bid(impatient))

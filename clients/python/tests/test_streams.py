@@ -125,7 +125,7 @@ class StreamTest(RelayedTest):
         self.assertFalse(connection.close())
         self.assertIsNotNone(connection.error)
 
-    def test_says_that_archived_fills_cannot_be_delivered(self) -> None:
+    def test_sends_a_warning_if_archived_fills_cannot_be_delivered(self) -> None:
         page = {"fills": [], "archived": {"from": "2024-01-01", "to": "2024-02-01"}}
         with mock.patch.object(self.relayed, "request", return_value=page):
             stream = self.relayed.watch_account(after="0")

@@ -56,7 +56,7 @@ describe("the command line", () => {
     assert.match((await unidatum("withdraw", "--asset=DEC", "--amount=1", "--address=x", "--allow=trade")).text, /add --allow withdraw/);
   });
 
-  it("tells by its exit status what became of a batch", async (test) => {
+  it("reports a batch's outcome in its exit status", async (test) => {
     const send = (url: string, ...orders: object[]) => unidatumAt(url, "--allow", "trade", "send-batch", "--orders", JSON.stringify(orders));
     const wrong = { ...bid, symbol: "NO/USD" };
     const failing = await scripted(test, (_, response) => sendJson(response, 200, { results: [{ status: 500 }], sequence: 1 }));
@@ -91,7 +91,7 @@ describe("the MCP server", () => {
     assert.deepEqual(await openOrders(), []);
   });
 
-  it("says what each argument means", async (test) => {
+  it("describes each argument", async (test) => {
     const { tools } = await mcp(test, "--allow", "withdraw");
     const tool = (name: string) => tools.find((one) => one.name === name)!;
     assert.deepEqual(tools.flatMap((one) => undescribed(one.name, one.inputSchema)), []);

@@ -32,7 +32,7 @@ describe("the SDK", () => {
     assert.deepEqual((await client.listOrders({ symbol, status: "open" })).orders.map((one) => one.order_id), [order.order_id]);
   });
 
-  it("tells a request in doubt from one that never left", async () => {
+  it("treats unsent and doubtful requests differently", async () => {
     const relay = await Relay.start();
     const impatient = new Client({ url: relay.url, retryForMs: 0 });
     relay.losses = 1;

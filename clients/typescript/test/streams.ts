@@ -120,7 +120,7 @@ describe("a stream", () => {
     assert.deepEqual(await openOrders(), []);
   });
 
-  it("says that archived fills cannot be delivered", async (test) => {
+  it("sends a warning if archived fills cannot be delivered", async (test) => {
     test.mock.method(relayed, "request", async () => ({ fills: [], archived: { from: "2024-01-01", to: "2024-02-01" } }));
     await using stream = relayed.watchAccount({ after: "0" });
     const notice = (await until(stream, (message) => message.type === "warning")).at(-1)!;
