@@ -34,14 +34,29 @@
     <module>tests/networks</module>
     <module>apps/vault</module>
     <module>ledger-adapter</module>
+    <module>tests/api</module>
+    <module>libraries/command-line</module>
+    <module>apps/operator</module>
+    <module>apps/console</module>
     <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
+    <module>tools/simulator</module>
     <module>tools/cli</module>
     <module>tests/system</module>
   </modules>
 
   <profiles>
+    <profile>
+      <!-- Only what the exchange needs to run: make run. Maven downloads a plugin that is merely skipped, but not one that
+           has no phase. Classes are compiled as in any other build, so a later one can keep them. -->
+      <id>runnable</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <checks.phase>none</checks.phase>
+        <sbom.phase>none</sbom.phase>
+      </properties>
+    </profile>
     <profile>
       <!-- Half a minute that not every build has to spend: make api-client. -->
       <id>api-client</id>
@@ -151,6 +166,7 @@
     <reactor.version>3.8.9</reactor.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.21.0</commons-io.version>
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.15</mina.version>
     <micrometer.version>1.17.3</micrometer.version>
@@ -213,6 +229,8 @@
     <distribution.lib>${project.build.directory}/exchange/lib</distribution.lib>
     <!-- Resources in target/classes that have no file of this name in src/main/resources. -->
     <made.resources/>
+    <checks.phase>process-test-classes</checks.phase>
+    <sbom.phase>package</sbom.phase>
   </properties>
 
   <dependencyManagement>
@@ -363,6 +381,21 @@
       </dependency>
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
+        <artifactId>command-line</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
         <artifactId>launcher</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -379,6 +412,11 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>drills</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -601,6 +639,12 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Commons CSV and the embedded PostgreSQL ask for different versions; production gets the one that is tested. -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.quickfixj</groupId>
@@ -965,7 +1009,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -996,7 +1040,7 @@
         <executions>
           <execution>
             <id>style-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -1033,6 +1077,7 @@
                 <include>apps/launcher/src/main/distribution/bin/*</include>
                 <include>libraries/networks/test-chains</include>
                 <include>tests/compatibility/run-clients</include>
+                <include>tools/cli/scripts/build</include>
                 <include>tools/flows-adapter/build.sh</include>
               </includes>
               <excludes>
@@ -1050,7 +1095,7 @@
         <executions>
           <execution>
             <id>shell-check</id>
-            <phase>process-test-classes</phase>
+            <phase>${checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>

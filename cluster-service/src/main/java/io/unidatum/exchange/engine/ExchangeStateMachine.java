@@ -1,5 +1,43 @@
 package io.unidatum.exchange.engine;
 
+import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.command.MessageCopy;
+import io.unidatum.exchange.engine.command.SenderCheck;
+import io.unidatum.exchange.engine.dispatch.AccessPolicy;
+import io.unidatum.exchange.engine.dispatch.BalancesPageWriter;
+import io.unidatum.exchange.engine.dispatch.BatchReader;
+import io.unidatum.exchange.engine.dispatch.CommandExecutor;
+import io.unidatum.exchange.engine.dispatch.CommandRouter;
+import io.unidatum.exchange.engine.dispatch.DueWork;
+import io.unidatum.exchange.engine.dispatch.GroupExecutor;
+import io.unidatum.exchange.engine.dispatch.GroupResponse;
+import io.unidatum.exchange.engine.dispatch.ResponseWriter;
+import io.unidatum.exchange.engine.events.AdminEvents;
+import io.unidatum.exchange.engine.events.FirmEvents;
+import io.unidatum.exchange.engine.events.OrderEvents;
+import io.unidatum.exchange.engine.events.OriginWriter;
+import io.unidatum.exchange.engine.events.SpecialOrderEvents;
+import io.unidatum.exchange.engine.events.SpendingEvents;
+import io.unidatum.exchange.engine.events.TradeEvents;
+import io.unidatum.exchange.engine.handler.admin.RecordStateHashHandler;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.engine.journal.JournalRetention;
+import io.unidatum.exchange.engine.matching.FirmVolumes;
+import io.unidatum.exchange.engine.matching.OrderExecution;
+import io.unidatum.exchange.engine.matching.TradeSettlement;
+import io.unidatum.exchange.engine.matching.TriggerCascade;
+import io.unidatum.exchange.engine.prefetch.ExpectedCommands;
+import io.unidatum.exchange.engine.prefetch.Lookahead;
+import io.unidatum.exchange.engine.snapshot.KeyedSnapshotSink;
+import io.unidatum.exchange.engine.snapshot.SnapshotCapture;
+import io.unidatum.exchange.engine.snapshot.SnapshotReader;
+import io.unidatum.exchange.engine.snapshot.SnapshotWriter;
+import io.unidatum.exchange.engine.snapshot.StateExtractor;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.Principals;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.StateExtract;
@@ -42,7 +80,7 @@ public final class ExchangeStateMachine {
     private final DueWork dueWork;
     private final TriggerCascade cascade;
     private final BatchReader batch;
-    private final BalancesPage balances;
+    private final BalancesPageWriter balances;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
     private final RecordStateHashHandler stateHashRecorder;
@@ -64,7 +102,7 @@ public final class ExchangeStateMachine {
         this(journal, hashKey, senders, EngineLimits.MAX_REMEMBERED_REQUESTS);
     }
 
-    ExchangeStateMachine(
+    public ExchangeStateMachine(
             final JournalSink journal, final long hashKey, final SenderCheck senders, final int maxRememberedRequests) {
         state = new ExchangeState(maxRememberedRequests, hashKey);
         framer = new JournalFramer(journal);
@@ -88,7 +126,7 @@ public final class ExchangeStateMachine {
                 state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
         batch = new BatchReader(state, router);
-        balances = new BalancesPage(state);
+        balances = new BalancesPageWriter(state);
     }
 
     /**
@@ -166,7 +204,7 @@ public final class ExchangeStateMachine {
         if (!state.initialised) {
             return reject(RejectReason.NOT_INITIALISED);
         }
-        if (!state.knowsVersion3()) {
+        if (!state.hasBalancesQuery()) {
             return reject(RejectReason.UNSUPPORTED);
         }
         if (state.principals.roleOf(command.principal()) == null) {
@@ -203,7 +241,7 @@ public final class ExchangeStateMachine {
         if (!batch.read(command)) {
             return reject(RejectReason.MALFORMED);
         }
-        if (state.initialised && !state.knowsVersion2()) {
+        if (state.initialised && !state.hasBatches()) {
             return reject(RejectReason.UNSUPPORTED);
         }
         int responseLength = 0;
@@ -259,7 +297,7 @@ public final class ExchangeStateMachine {
      * this before {@link #onNewTerm}. Never throws.
      */
     public void onRestored(final long timestampNs) {
-        if (!state.knowsVersion9()) {
+        if (!state.skipsSequencesOnRestore()) {
             return;
         }
         final long now = Math.max(state.time, timestampNs);
@@ -483,23 +521,24 @@ public final class ExchangeStateMachine {
     public void forEachOperator(final Consumer<PrincipalKey> consumer) {
         for (final Principals.Grant grant : state.principals.sorted()) {
             if (grant.enabled() && grant.role() == Role.OPERATOR) {
-                consumer.accept(grant.key());
+                final Bytes32 key = grant.key();
+                consumer.accept(new PrincipalKey(key.w0(), key.w1(), key.w2(), key.w3()));
             }
         }
     }
 
     /** Exposed for tests of the authorisation rules. */
-    CommandRouter router() {
+    public CommandRouter router() {
         return router;
     }
 
     /** For tests of prefetching. */
-    Lookahead lookahead() {
+    public Lookahead lookahead() {
         return lookahead;
     }
 
     /** For tests, which check the state after every command. */
-    ExchangeState state() {
+    public ExchangeState state() {
         return state;
     }
 

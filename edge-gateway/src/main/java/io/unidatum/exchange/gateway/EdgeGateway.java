@@ -7,8 +7,6 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.MissedFills;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
-import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
-import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.unidatum.exchange.gateway.core.history.CandleStreams;
 import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
@@ -29,6 +27,8 @@ import io.unidatum.exchange.gateway.protocol.binary.BinaryVerticle;
 import io.unidatum.exchange.gateway.protocol.binary.MarketDataSessions;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
+import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
 import io.unidatum.exchange.gateway.protocol.rest.RestLoad;
 import io.unidatum.exchange.gateway.protocol.rest.RestVerticle;
@@ -124,26 +124,27 @@ public final class EdgeGateway implements AutoCloseable {
         parts.close();
     }
 
-    long clusterSessionId() {
+    /** Exposed for tests that wait for a new session with the cluster. */
+    public long clusterSessionId() {
         return clusterSessionId.getAsLong();
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return parts.isClosed();
     }
 
     /** Exposed for tests that wait for the read model or stall it. */
-    ReadModel readModel() {
+    public ReadModel readModel() {
         return views.readModel();
     }
 
     /** Exposed for tests that stall the REST port's event loop. */
-    Context restLoop() {
+    public Context restLoop() {
         return rest.loop();
     }
 
     /** Exposed for tests that make the view skip events. */
-    AccountFeed feed() {
+    public AccountFeed feed() {
         return views.feed();
     }
 
@@ -177,7 +178,6 @@ public final class EdgeGateway implements AutoCloseable {
                 history,
                 new Markets(hub, this::onMarketLoop),
                 trading.entry(),
-                trading.orders(),
                 trading.commands(),
                 trading.rateLimit());
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
@@ -201,7 +201,8 @@ public final class EdgeGateway implements AutoCloseable {
         rest = api.open(
                 trading,
                 views.readModel(),
-                api.endpoints(core, ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
+                api.endpoints(
+                        core, trading.orders(), ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
                 load,
                 tracing,
                 webSocket);
@@ -270,6 +271,7 @@ public final class EdgeGateway implements AutoCloseable {
         webSocket = new WebSocketVerticle(
                 ctx.http(ctx.webSocketPort),
                 core,
+                trading.orders(),
                 new Subscriptions(
                         core, candles, streams, trading.connections(), ctx.limits.maxSubscriptionsPerConnection),
                 channels);

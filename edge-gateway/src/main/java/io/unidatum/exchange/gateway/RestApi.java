@@ -2,12 +2,7 @@ package io.unidatum.exchange.gateway;
 
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
-import io.unidatum.exchange.gateway.core.funds.KnownNetworks;
-import io.unidatum.exchange.gateway.core.funds.LedgerClient;
 import io.unidatum.exchange.gateway.core.history.GatewayPostgres;
-import io.unidatum.exchange.gateway.core.people.AccountsClient;
-import io.unidatum.exchange.gateway.core.people.PeopleRoutes;
-import io.unidatum.exchange.gateway.core.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.webhook.Deliveries;
 import io.unidatum.exchange.gateway.core.webhook.WebhookDatabase;
@@ -15,6 +10,12 @@ import io.unidatum.exchange.gateway.core.webhook.WebhookSecrets;
 import io.unidatum.exchange.gateway.core.webhook.Webhooks;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
 import io.unidatum.exchange.gateway.ops.status.PublicStatus;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
+import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
+import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
+import io.unidatum.exchange.gateway.protocol.people.AccountsClient;
+import io.unidatum.exchange.gateway.protocol.people.PeopleRoutes;
+import io.unidatum.exchange.gateway.protocol.people.WithdrawalGuard;
 import io.unidatum.exchange.gateway.protocol.rest.Endpoints;
 import io.unidatum.exchange.gateway.protocol.rest.HealthEndpoint;
 import io.unidatum.exchange.gateway.protocol.rest.InternalEndpoints;
@@ -77,12 +78,14 @@ final class RestApi {
     /** Assembles the REST endpoints, with a second API mounted alongside them. */
     Endpoints endpoints(
             final Core core,
+            final OrderService orders,
             final LedgerClient ledger,
             final KnownNetworks networks,
             final ApiKeyDirectory keys,
             final MountedApi other) {
         return new Endpoints(
                 core,
+                orders,
                 ledger,
                 networks,
                 new WithdrawalGuard(accounts),

@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.node.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.testing.TestCertificate;
@@ -58,24 +58,6 @@ class GatewayContextTest {
             gatewayContext.restPort = 0;
             gatewayContext.webSocketPort = port;
             assertThatThrownBy(() -> EdgeGateway.launch(gatewayContext)).hasMessageContaining("WS_PORT");
-        }
-    }
-
-    @Test
-    void shouldServeWithoutAClusterAndSayThatItTakesNoOrders() {
-        final GatewayContext ctx = context();
-        ctx.restPort = 0;
-        ctx.webSocketPort = 0;
-        ctx.testAccounts = true;
-        try (EdgeGateway gateway = EdgeGateway.launch(ctx)) {
-            final RestClient rest = new RestClient(gateway.restPort());
-
-            final RestClient.Response health = rest.get("/health");
-            assertThat(health.status()).isEqualTo(503);
-            assertThat(health.json().get("accepting_orders").asBoolean()).isFalse();
-            assertThat(rest.order("buy", "1", "1").code()).isEqualTo("STARTING");
-            assertThat(rest.get("/api/v1/account/balance").code()).isEqualTo("STARTING");
-            assertThat(rest.get("/api/v1/market/DEC-USD/ticker").status()).isEqualTo(503);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.base.Version;
 import io.unidatum.exchange.cli.console.DeskCommand;
+import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
 import io.unidatum.exchange.cli.operator.admin.ReconcileCommand;
@@ -23,6 +23,9 @@ import io.unidatum.exchange.cli.operator.settlement.TestDecoinCommand;
 import io.unidatum.exchange.cli.operator.settlement.TestNetworkCommand;
 import io.unidatum.exchange.cli.operator.shell.DatabaseShellCommand;
 import io.unidatum.exchange.cli.operator.shell.RedisShellCommand;
+import io.unidatum.exchange.cli.operator.status.HealthCommand;
+import io.unidatum.exchange.cli.operator.status.LogsCommand;
+import io.unidatum.exchange.cli.operator.status.StatusCommand;
 import io.unidatum.exchange.cli.process.AccountsCommand;
 import io.unidatum.exchange.cli.process.DecoinGateCommand;
 import io.unidatum.exchange.cli.process.GatewayCommand;
@@ -31,12 +34,10 @@ import io.unidatum.exchange.cli.process.MarketDataCommand;
 import io.unidatum.exchange.cli.process.NodeCommand;
 import io.unidatum.exchange.cli.process.StandbyCommand;
 import io.unidatum.exchange.cli.process.VaultCommand;
+import io.unidatum.exchange.cli.process.Version;
 import io.unidatum.exchange.cli.process.WebhooksCommand;
 import io.unidatum.exchange.cli.process.WitnessCommand;
-import io.unidatum.exchange.cli.running.HealthCommand;
-import io.unidatum.exchange.cli.running.LogsCommand;
 import io.unidatum.exchange.cli.running.RunningSettings;
-import io.unidatum.exchange.cli.running.StatusCommand;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.io.PrintWriter;
@@ -132,7 +133,7 @@ public final class ExchangeCommand implements Runnable {
         root.addSubcommand(new CommandLine.HelpCommand());
         added().forEach(root::addSubcommand);
         DevOnlyCommand.addMissing(root);
-        return configured(root, source);
+        return CommandLines.configured(root, source);
     }
 
     /**
@@ -147,7 +148,7 @@ public final class ExchangeCommand implements Runnable {
                                 command.getAnnotation(Command.class).name()))
                         .filter(command -> !NeedsAllCommands.class.isAssignableFrom(command))
                         .findFirst();
-        return only.map(command -> configured(root(source).addSubcommand(command), source))
+        return only.map(command -> CommandLines.configured(root(source).addSubcommand(command), source))
                 .orElseGet(() -> commandLine(source));
     }
 
@@ -156,26 +157,7 @@ public final class ExchangeCommand implements Runnable {
     }
 
     private static CommandLine root(final SettingSource source) {
-        return new CommandLine(new ExchangeCommand(), new CommandFactory(source));
-    }
-
-    private static CommandLine configured(final CommandLine commandLine, final SettingSource source) {
-        commandLine.setDefaultValueProvider(source);
-        commandLine.setParameterExceptionHandler(new ParameterErrors(source));
-        commandLine.setExecutionExceptionHandler(new ExecutionErrors());
-        commandLine.setExecutionStrategy(new CheckedExecution(source));
-        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-        commandLine.setUsageHelpAutoWidth(true);
-        prepare(commandLine.getCommandSpec());
-        return commandLine;
-    }
-
-    private static void prepare(final CommandSpec spec) {
-        if (!(spec.userObject() instanceof CommandLine.HelpCommand)) {
-            spec.mixinStandardHelpOptions(true);
-        }
-        spec.usageMessage().showDefaultValues(true).sortOptions(false).abbreviateSynopsis(true);
-        spec.subcommands().values().forEach(command -> prepare(command.getCommandSpec()));
+        return CommandLines.root(new ExchangeCommand(), source);
     }
 
     @Override

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.Price;
-import io.unidatum.exchange.network.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
 import io.unidatum.exchange.network.file.NetworkFile;
@@ -254,13 +254,13 @@ class VaultTest extends VaultHarness {
     }
 
     private void awaitPayment(final long withdrawal) {
-        await().ignoreException(Refusal.class)
+        await().ignoreException(SigningRefusal.class)
                 .until(() -> vault.pay(asking(PRICE, withdrawal)).exists());
     }
 
     private void assertRefused(final long withdrawal, final String why) {
         assertThatThrownBy(() -> vault.pay(asking(PRICE, withdrawal)))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(SigningRefusal.class)
                 .hasMessageContaining(why);
     }
 }

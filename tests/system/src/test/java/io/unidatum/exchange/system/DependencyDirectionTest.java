@@ -5,13 +5,13 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.unidatum.exchange.cli.process.Serving;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.util.stream.Stream;
 
@@ -66,6 +66,14 @@ class DependencyDirectionTest {
             .resideInAPackage(ROOT + "drills..");
 
     @ArchTest
+    static final ArchRule SIMULATOR_IS_NOBODYS_DEPENDENCY = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "simulator..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "simulator..");
+
+    @ArchTest
     static final ArchRule DRILLS_SEE_THE_EXCHANGE_FROM_OUTSIDE = noClasses()
             .that()
             .resideInAPackage(ROOT + "drills..")
@@ -80,6 +88,20 @@ class DependencyDirectionTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(concat(EDGES, ROOT + "client..", ROOT + "cli.."));
+
+    /** The types of the engine's inner packages that a host needs in order to call the state machine. */
+    private static final String ENGINE_HOST_TYPES = ".*\\.(Bytes32|FrameSink|JournalRetention|KeyedSnapshotSink"
+            + "|SenderCheck|SnapshotKey|SnapshotMessageSink);?";
+
+    /** The classes of these packages are public only because the engine's packages use each other. */
+    @ArchTest
+    static final ArchRule INNER_PACKAGES_OF_THE_ENGINE_ARE_PRIVATE = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "engine..")
+            .should()
+            .dependOnClassesThat(resideInAPackage(ROOT + "engine..")
+                    .and(resideOutsideOfPackage(ROOT + "engine"))
+                    .and(not(nameMatching(ENGINE_HOST_TYPES))));
 
     @ArchTest
     static final ArchRule CLIENT_KNOWS_NO_SERVICE_AND_NO_EDGE = noClasses()
@@ -176,18 +198,25 @@ class DependencyDirectionTest {
     @ArchTest
     static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noClasses()
             .that()
-            .resideInAnyPackage(packages("cli.process", "cli.base", "cli.settings", "cli.memory", "cli.running"))
+            .resideInAnyPackage(packages(
+                    "cli.process",
+                    "cli.base",
+                    "cli.execution",
+                    "cli.serving",
+                    "cli.settings",
+                    "cli.memory",
+                    "cli.running"))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.operator..");
 
-    /** {@code Serving} is exempt, because scheduled backups and the console use it to run until they are stopped. */
     @ArchTest
     static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noClasses()
             .that()
             .resideInAnyPackage(packages("cli.operator", "cli.console"))
             .should()
-            .dependOnClassesThat(resideInAPackage(ROOT + "cli.process..").and(not(belongToAnyOf(Serving.class))));
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "cli.process..");
 
     @ArchTest
     static final ArchRule GATEWAY_MONITORING_USES_NO_PROTOCOL = noClasses()

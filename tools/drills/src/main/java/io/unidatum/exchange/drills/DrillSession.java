@@ -7,9 +7,9 @@ import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.history.HistoryFile;
 import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.journal.Journal;
+import io.unidatum.exchange.drills.judge.CancelOnDisconnectClients;
 import io.unidatum.exchange.drills.judge.CustodyJudge;
 import io.unidatum.exchange.drills.judge.FeedWitness;
-import io.unidatum.exchange.drills.judge.GuardedOrders;
 import io.unidatum.exchange.drills.judge.HistoryJudge;
 import io.unidatum.exchange.drills.judge.LiveJudge;
 import io.unidatum.exchange.drills.judge.MakerJudge;
@@ -54,13 +54,13 @@ public final class DrillSession implements AutoCloseable {
     private static final long MAX_WARM_UP_S = 15;
 
     private final RunningExchange exchange;
-    private final Console console;
+    private final DrillConsole console;
     private final RacingLoad load;
     private final Makers makers;
     private final FullLoad fullLoad;
     private final FeedWitness feed;
     private final LiveJudge live;
-    private final GuardedOrders guarded;
+    private final CancelOnDisconnectClients guarded;
     private final Path folder;
     private final List<Round> rounds = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class DrillSession implements AutoCloseable {
     private boolean judgesCustody;
 
     /** Starts the load on the exchange. */
-    DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final Console console)
+    DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final DrillConsole console)
             throws IOException {
         this.exchange = exchange;
         this.folder = folder;
@@ -79,7 +79,7 @@ public final class DrillSession implements AutoCloseable {
         load = new RacingLoad(exchange, settings, history());
         feed = new FeedWitness(exchange, TIMEOUT);
         live = new LiveJudge(exchange, TIMEOUT);
-        guarded = new GuardedOrders(exchange);
+        guarded = new CancelOnDisconnectClients(exchange);
         makers = new Makers(exchange, settings);
         load.start();
         console.line(load.description());
@@ -91,7 +91,7 @@ public final class DrillSession implements AutoCloseable {
     /** Starts the load on the exchange, and reports progress on standard output. */
     public static DrillSession begin(final RunningExchange exchange, final LoadSettings settings, final Path folder)
             throws IOException {
-        return new DrillSession(exchange, settings, folder, new Console("session"));
+        return new DrillSession(exchange, settings, folder, new DrillConsole("session"));
     }
 
     /** Injects a fault, heals it after the given duration, and waits until the exchange is healthy. */

@@ -26,7 +26,7 @@ public final class OrderRows {
     private static final int MAX_FILLS = 20_000;
 
     /** The columns required by {@link #order}. */
-    public static final String COLUMNS = "order_id, account_id, created_at, " + OrderColumns.NAMES;
+    public static final String COLUMNS = "order_id, account_id, created_at, " + OrderColumnReader.NAMES;
 
     /** Callers append a WHERE clause. */
     static final String ORDERS = "SELECT " + COLUMNS + " FROM orders";
@@ -61,11 +61,11 @@ public final class OrderRows {
         }
         final String sql = ORDERS + " WHERE order_id = ANY (?) ORDER BY order_id"
                 + (filter.span().oldestFirst() ? "" : " DESC");
-        return read(connection, new Query(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
+        return read(connection, new BoundQuery(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
     }
 
     /** Reads rows of {@link #ORDERS}, and the fills of the orders. */
-    List<OrderRecord> read(final Connection connection, final Query query) throws SQLException {
+    List<OrderRecord> read(final Connection connection, final BoundQuery query) throws SQLException {
         final List<Long> ids = new ArrayList<>();
         final List<OrderRecord> orders = new ArrayList<>();
         final Map<Long, List<Fill>> fills = new HashMap<>();
@@ -86,14 +86,14 @@ public final class OrderRows {
      * @throws SQLException if a column is missing.
      */
     public OrderRecord order(final ResultSet rows, final List<Fill> fills) throws SQLException {
-        final OrderSpec spec = OrderColumns.spec(rows);
+        final OrderSpec spec = OrderColumnReader.spec(rows);
         final Instrument instrument = instruments.find(spec.instrumentId());
         return new OrderRecord(
                 rows.getLong("order_id"),
                 rows.getLong("account_id"),
                 instrument == null ? null : instrument.symbol(),
                 spec,
-                OrderColumns.state(rows, spec),
+                OrderColumnReader.state(rows, spec),
                 fills,
                 epochNs(rows, "created_at"));
     }
@@ -102,7 +102,7 @@ public final class OrderRows {
     static void readFills(final Connection connection, final List<Long> ids, final Map<Long, List<Fill>> fills)
             throws SQLException {
         final Array array = connection.createArrayOf("bigint", ids.toArray());
-        new Query(connection, FILLS).with(array, array).each(rows -> {
+        new BoundQuery(connection, FILLS).with(array, array).each(rows -> {
             addFill(fills.get(rows.getLong("maker_order_id")), rows, true);
             addFill(fills.get(rows.getLong("taker_order_id")), rows, false);
         });

@@ -18,10 +18,11 @@ import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import java.util.concurrent.CompletableFuture;
 
 /** REST endpoints for limits, mass quotes, the dead-man timer and the kill switch. Thread safe. */
-record RiskEndpoints(Core core) {
+record RiskEndpoints(Core core, OrderService orders) {
     private static final long NS_PER_MS = 1_000_000;
 
     /** Returns the order rate limits and their remaining capacity at this gateway. */
@@ -77,8 +78,7 @@ record RiskEndpoints(Core core) {
     }
 
     private CompletableFuture<Reply> quote(final CommandOrigin origin, final QuoteRequest quote) {
-        return core.orders()
-                .quote(origin, quote)
+        return orders.quote(origin, quote)
                 .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
     }
 

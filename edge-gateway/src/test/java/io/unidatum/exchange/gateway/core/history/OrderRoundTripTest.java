@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
@@ -12,14 +13,13 @@ import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.ledger.OrderCopy;
-import io.unidatum.exchange.ledger.TestPostgres;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
 import io.unidatum.exchange.protocol.OrderState;
-import io.unidatum.exchange.protocol.OrderTerms;
-import io.unidatum.exchange.protocol.OrderTerms.Term;
+import io.unidatum.exchange.protocol.OrderTermRules;
+import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -170,10 +170,10 @@ class OrderRoundTripTest {
                 copy.write(spec, state);
 
                 try (ResultSet row =
-                        statement.executeQuery("SELECT " + OrderColumns.NAMES + " FROM " + OrderCopy.TABLE)) {
+                        statement.executeQuery("SELECT " + OrderColumnReader.NAMES + " FROM " + OrderCopy.TABLE)) {
                     assertThat(row.next()).isTrue();
-                    assertThat(OrderColumns.spec(row)).isEqualTo(spec);
-                    assertThat(OrderColumns.state(row, spec)).isEqualTo(state);
+                    assertThat(OrderColumnReader.spec(row)).isEqualTo(spec);
+                    assertThat(OrderColumnReader.state(row, spec)).isEqualTo(state);
                 }
             });
         }
@@ -226,8 +226,8 @@ class OrderRoundTripTest {
     /** Adjusts random terms to the parser's rules, and removes those that only the exchange sets. */
     private static OrderSpec asRequested(final OrderSpec spec) {
         final OrderType type = spec.type();
-        final TimeInForce timeInForce = OrderTerms.timeInForce(type, spec.timeInForce());
-        final long quoteAmount = OrderTerms.mayBeByAmount(type, spec.side()) ? spec.quoteAmount() : 0;
+        final TimeInForce timeInForce = OrderTermRules.timeInForce(type, spec.timeInForce());
+        final long quoteAmount = OrderTermRules.mayBeByAmount(type, spec.side()) ? spec.quoteAmount() : 0;
         final boolean trails = Term.TRAILING_DISTANCE.isOf(type);
         return spec.toBuilder()
                 .instrumentId(INSTRUMENT.instrumentId())

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.rest.Endpoints;
 import io.unidatum.exchange.gateway.protocol.rest.HealthEndpoint;
 import io.unidatum.exchange.gateway.protocol.rest.RequestMetrics;
@@ -59,7 +60,7 @@ class HttpOverloadTest {
     private final ApiSecrets secrets = new ApiSecrets("0123456789abcdef".getBytes(US_ASCII));
     private final OrderRateLimit rateLimit = new OrderRateLimit(100, 10, account -> account, nowNs::get);
     private final OrderBacklog backlog = new OrderBacklog(1, nowNs::get);
-    private final Admission admission = new Admission(keys, rateLimit, backlog, () -> false, nowNs::get);
+    private final OrderAdmission admission = new OrderAdmission(keys, rateLimit, backlog, () -> false, nowNs::get);
     private final RestLoad load = new RestLoad(
             Duration.ZERO,
             nowNs::get,
@@ -178,15 +179,15 @@ class HttpOverloadTest {
     }
 
     private RestVerticle server() {
-        final Admission ofRouter =
-                new Admission(keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
+        final OrderAdmission ofRouter =
+                new OrderAdmission(keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
         final OrderService orders = new OrderService(null, ofRouter, null, null, null);
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, orders, null, rateLimit);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);
         return new RestVerticle(
                 new HttpSettings(HOST, 0, new GatewayLimits(), List.of(), TlsFiles.NONE, "test", false),
                 new Authenticator(new KeyCheck(secrets, keys, () -> 1), new TestAccounts(true, ACCOUNT, 1), () -> 1),
-                new Endpoints(core, null, null, null, health, WebhookEndpoints.OFF, null),
+                new Endpoints(core, orders, null, null, null, health, WebhookEndpoints.OFF, null),
                 rateLimit,
                 load,
                 new RequestMetrics(metrics),

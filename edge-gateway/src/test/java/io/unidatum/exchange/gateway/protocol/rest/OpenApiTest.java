@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.people.PeopleRoute;
 import io.unidatum.exchange.gateway.ops.status.PublicStatus;
+import io.unidatum.exchange.gateway.protocol.people.PeopleRoute;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -81,7 +81,8 @@ class OpenApiTest {
     }
 
     private static Endpoints endpoints() {
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, null);
-        return new Endpoints(core, null, null, null, new HealthEndpoint(() -> null, false), WebhookEndpoints.OFF, null);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null);
+        return new Endpoints(
+                core, null, null, null, null, new HealthEndpoint(() -> null, false), WebhookEndpoints.OFF, null);
     }
 }

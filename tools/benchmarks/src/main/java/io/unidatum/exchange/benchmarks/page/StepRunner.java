@@ -21,28 +21,30 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
      *
      * @throws IllegalStateException if a step failed, or the run began on another machine or JDK.
      */
-    void run(final List<Step> steps) throws IOException, InterruptedException {
+    void run(final List<BenchmarkExecution> steps) throws IOException, InterruptedException {
         final Map<String, String> facts = new HashMap<>();
         facts.put("machine", Machine.summary());
         facts.put("jdk", System.getProperty("java.vendor") + " " + Runtime.version());
         if (earlier != null) {
             facts.put("from", earlier.commit());
+            facts.put("from.version", earlier.version());
         }
         folder.requireSame(steps, facts);
-        // The commit may differ, so that a run can go on after a benchmark is repaired. The page then names both.
+        // The commit may differ, so that a run can go on after a benchmark is repaired. Each log names its own.
         facts.put("commit", current.commit());
+        facts.put("version", current.version());
 
-        for (final Step step : folder.pending(steps)) {
+        for (final BenchmarkExecution step : folder.pending(steps)) {
             runStep(step, facts);
         }
-        final List<String> failed = folder.pending(steps).stream().map(Step::id).toList();
+        final List<String> failed = folder.pending(steps).stream().map(BenchmarkExecution::id).toList();
         if (!failed.isEmpty()) {
             throw new IllegalStateException("These steps failed: " + String.join(", ", failed)
                     + ". To repeat only them, run the same command with RUN=" + folder.path());
         }
     }
 
-    private void runStep(final Step step, final Map<String, String> commonFacts)
+    private void runStep(final BenchmarkExecution step, final Map<String, String> commonFacts)
             throws IOException, InterruptedException {
         final Map<String, String> facts = new HashMap<>(commonFacts);
         final Map<String, String> settings = new HashMap<>(step.settings());
@@ -50,7 +52,7 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         String command = step.command();
         if (step.takesFrom()) {
             settings.put("FROM", earlier == null ? "none" : earlier.home().toString());
-            command += " FROM=" + facts.getOrDefault("from", "none");
+            command += earlier == null ? " FROM=none" : " FROM=COMMIT";
         }
         facts.put(step.name() + ".command", command);
         facts.put("date", LocalDate.now(ZoneOffset.UTC).toString());

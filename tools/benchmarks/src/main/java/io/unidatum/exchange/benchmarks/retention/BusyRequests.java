@@ -1,9 +1,11 @@
 package io.unidatum.exchange.benchmarks.retention;
 
-import static io.unidatum.exchange.ledger.GeneratedLedger.AVOIDED_MARKET;
-import static io.unidatum.exchange.ledger.GeneratedLedger.BUSY_ACCOUNT;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.AVOIDED_MARKET;
+import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.BUSY_ACCOUNT;
 
 import io.unidatum.exchange.benchmarks.retention.Measurements.Kind;
+import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
 import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.History;
@@ -13,9 +15,7 @@ import io.unidatum.exchange.gateway.core.history.Stored;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.ledger.GeneratedLedger;
-import io.unidatum.exchange.ledger.RowsRead;
-import io.unidatum.exchange.runtime.postgres.PagePlans;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.Connection;
@@ -39,7 +39,7 @@ final class BusyRequests {
 
     static void measure(final DataSource source, final Measurements measurements) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            Sql.execute(connection, PagePlans.SETTINGS);
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
             for (final Map.Entry<String, History.SqlQuery<?>> request :
                     requests().entrySet()) {
                 final History.SqlQuery<?> query = Stored.of(BUSY_ACCOUNT, request.getValue());

@@ -30,7 +30,7 @@ class StepRunnerTest {
             small  2  unused  engine TURNS=5
             """;
 
-    private static final List<Step> STEPS = Step.parse(PLAN);
+    private static final List<BenchmarkExecution> STEPS = BenchmarkExecution.parse(PLAN);
 
     @TempDir
     private Path root;
@@ -52,7 +52,9 @@ class StepRunnerTest {
         final Results results = folder.read(STEPS);
         assertThat(results.rounds("engine.turns")).containsExactly(5.0, 5.0);
         assertThat(results.fact("commit")).containsExactly("new");
-        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=old");
+        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=COMMIT");
+        assertThat(results.fact("version")).containsExactly("1.0.0");
+        assertThat(results.fact("from.version")).containsExactly("1.0.0");
         assertThat(folder.earlierBuild(STEPS, "")).isEqualTo("old");
     }
 

@@ -2,12 +2,12 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Database;
+import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.load.AwkwardDeposits;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
 import io.unidatum.exchange.drills.load.DepositTarget;
+import io.unidatum.exchange.drills.load.NonStandardDeposits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -47,10 +47,10 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
     }
 
     /** Also compares all credits with the chain's balances, and checks that withdrawals were never paused. */
-    public void judge(final ChainLoad load, final AwkwardDeposits awkward, final long sequence, final Verdict verdict)
+    public void judge(final ChainLoad load, final NonStandardDeposits awkward, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
-        final String ordinary = " AND d.account_id NOT BETWEEN " + AwkwardDeposits.FIRST_ACCOUNT + " AND "
-                + AwkwardDeposits.LAST_ACCOUNT;
+        final String ordinary = " AND d.account_id NOT BETWEEN " + NonStandardDeposits.FIRST_ACCOUNT + " AND "
+                + NonStandardDeposits.LAST_ACCOUNT;
         judgeTransactions(load, CREDITED + sequence + ordinary, verdict);
         final List<DepositTarget> targets = new ArrayList<>(load.targets());
         targets.addAll(awkward.targets());
@@ -64,13 +64,13 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         // A rebasing token produces a legitimate surplus.
         verdict.check(
                 "wallets = ledger + reserve - costs",
-                reconciled(line -> !line.contains(AwkwardDeposits.Token.REBASES.name())));
+                reconciled(line -> !line.contains(NonStandardDeposits.Token.REBASES.name())));
     }
 
     private List<String> miscredited(
             final BalanceJudge balances, final List<DepositTarget> targets, final long sequence)
             throws SQLException, IOException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final Map<String, Long> credited = new HashMap<>();
         database.pairs(SUMS.formatted(sequence)).forEach((key, sum) -> credited.put(key, Long.valueOf(sum)));
         final List<String> wrong = new ArrayList<>(
@@ -86,7 +86,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
      * waits for two more to finish.
      */
     private List<String> pauses() throws SQLException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final String since = "SELECT count(*) FROM reconciliation_runs WHERE problem IS NULL AND run_id > "
                 + database.number("SELECT coalesce(max(run_id), 0) FROM reconciliation_runs");
         final List<String> wrong = new ArrayList<>(
@@ -98,7 +98,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
 
     private void judgeTransactions(final ChainLoad load, final String credits, final Verdict verdict)
             throws SQLException, IOException {
-        final Database database = new Database(exchange);
+        final LedgerQueries database = new LedgerQueries(exchange);
         final Map<String, Transfer> sent = load.onChain();
         final List<String> wrong = new ArrayList<>(Await.problems(
                 "all deposits are credited and all withdrawals have ended",
@@ -121,7 +121,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
                 withdrawals(load, database, verdict));
     }
 
-    private List<String> withdrawals(final ChainLoad load, final Database database, final Verdict verdict)
+    private List<String> withdrawals(final ChainLoad load, final LedgerQueries database, final Verdict verdict)
             throws SQLException, IOException {
         final List<String> wrong = new ArrayList<>();
         final Map<String, String> books = database.pairs(

@@ -1,0 +1,123 @@
+package io.unidatum.exchange.accounts;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.runtime.postgres.PoolBuilder;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Provides pooled access to the {@code people} schema. PostgreSQL may be unavailable at start-up or at any later time.
+ * Thread safe.
+ */
+final class PeopleDatabase implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PeopleDatabase.class);
+    private static final String SCHEMA = "people";
+    private static final int CONNECTIONS = 8;
+    private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
+
+    private final DataSource direct;
+    private final HikariDataSource pool;
+    private final Thread migration;
+    private volatile boolean isReady;
+
+    /** A unit of work that runs in one transaction. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    PeopleDatabase(final DataSource direct) {
+        this.direct = direct;
+        pool = new PoolBuilder("people", direct, CONNECTIONS)
+                .sessionSql("SET search_path TO " + SCHEMA)
+                .manualCommit()
+                .build();
+        migration = Daemons.start("people-migration", this::migrate);
+    }
+
+    /** Applies the migrations, retrying until they succeed. */
+    private void migrate() {
+        boolean isLogged = false;
+        while (!isReady) {
+            try {
+                Migrations.apply(direct, SCHEMA, new EmailKeyMigration());
+                isReady = true;
+            } catch (final RuntimeException ex) {
+                if (!isLogged) {
+                    LOGGER.warn("event=people_database_unavailable reason={}", ex.toString());
+                    isLogged = true;
+                }
+                try {
+                    Thread.sleep(POLL_MS);
+                } catch (final InterruptedException interrupted) {
+                    return;
+                }
+            }
+        }
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    /** Runs the work in one transaction. Any exception, including a {@link RequestRefusal}, rolls it back. */
+    <T> T run(final Work<T> work) {
+        if (!isReady) {
+            throw unavailable();
+        }
+        try (Connection connection = pool.getConnection()) {
+            try {
+                final T result = work.run(connection);
+                Sql.commit(connection);
+                return result;
+            } catch (final SQLException | RuntimeException ex) {
+                if (!connection.isClosed()) {
+                    connection.rollback();
+                }
+                throw ex;
+            }
+        } catch (final SQLException ex) {
+            LOGGER.warn("event=people_database_failed reason={}", ex.toString());
+            throw unavailable();
+        }
+    }
+
+    /** Runs one statement in its own transaction. See {@link Sql}. */
+    int change(final String sql, final Object... values) {
+        return run(connection -> Sql.change(connection, sql, values));
+    }
+
+    <T> T find(final String sql, final Sql.Row<T> row, final Object... values) {
+        return run(connection -> Sql.find(connection, sql, row, values));
+    }
+
+    <T> List<T> list(final String sql, final Sql.Row<T> row, final Object... values) {
+        return run(connection -> Sql.list(connection, sql, row, values));
+    }
+
+    boolean is(final String sql, final Object... values) {
+        return run(connection -> Sql.is(connection, sql, values));
+    }
+
+    private static RequestRefusal unavailable() {
+        return new RequestRefusal(
+                503,
+                "PEOPLE_UNAVAILABLE",
+                "log-in and sign-up are unavailable, because their database does not answer: people who are logged in"
+                        + " can keep trading; try again in a minute");
+    }
+
+    @Override
+    public void close() {
+        migration.interrupt();
+        pool.close();
+    }
+}

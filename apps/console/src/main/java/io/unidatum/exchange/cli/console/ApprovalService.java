@@ -1,0 +1,194 @@
+package io.unidatum.exchange.cli.console;
+
+import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.Movement;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Previews, approves and executes operator actions, and records them in the audit log.
+ *
+ * <p>A dry run first determines an action's effect and whether {@link FourEyesRule} requires a second operator. The dry
+ * run is repeated on approval, and the request is rejected if its effect has changed in the meantime. Thread safe.
+ */
+final class ApprovalService {
+    private static final int MAX_REASON_LENGTH = 300;
+    private static final int MAX_JOURNAL_REASON_LENGTH = 64;
+
+    private final Object movementLock = new Object();
+    private final ConsoleActions actions;
+    private final AuditLog audit;
+    private final FourEyesRule fourEyes;
+    private final PendingApprovals waiting;
+
+    ApprovalService(
+            final ConsoleActions actions,
+            final AuditLog audit,
+            final FourEyesRule fourEyes,
+            final PendingApprovals waiting) {
+        this.actions = actions;
+        this.audit = audit;
+        this.fourEyes = fourEyes;
+        this.waiting = waiting;
+    }
+
+    /** An operator's request to execute an action. */
+    record ActionRequest(String action, Map<String, String> values, String reason) {}
+
+    /** The preview of an action. {@code second} is the reason why it needs approval, or null if it needs none. */
+    record Preview(String command, String effect, String second) {}
+
+    /** Either the output of an executed action or the id of the request that awaits approval. */
+    record Outcome(String result, Long waiting) {}
+
+    /**
+     * An action that the operator may execute. {@code reason} indicates whether the operator must enter a reason, which
+     * read-only actions do not require.
+     */
+    record AvailableAction(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
+
+    List<AvailableAction> offered(final ConsoleUser person) {
+        return actions.forms().stream()
+                .filter(form -> person.may(Role.of(form.name())))
+                .map(form -> new AvailableAction(
+                        form.name(), form.description(), form.fields(), Role.of(form.name()) != Role.VIEWER))
+                .toList();
+    }
+
+    Preview show(final ConsoleUser person, final ActionRequest wish) {
+        require(person, Role.of(wish.action()));
+        return shown(person.name(), wish, plan(person.name(), wish));
+    }
+
+    Outcome perform(final ConsoleUser person, final ActionRequest wish) {
+        require(person, Role.of(wish.action()));
+        checkReason(wish);
+        final AdminRunner.Plan plan = plan(person.name(), wish);
+        if (plan.movement() == null) {
+            return decide(person.name(), wish, plan);
+        }
+        // Serialise fund movements, so that concurrent requests cannot exceed the daily limit.
+        synchronized (movementLock) {
+            return decide(person.name(), wish, plan);
+        }
+    }
+
+    private Outcome decide(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
+        final Preview shown = shown(person, wish, plan);
+        return shown.second() == null
+                ? new Outcome(execute(person, null, wish, plan), null)
+                : new Outcome(null, await(person, wish, shown));
+    }
+
+    private long await(final String person, final ActionRequest wish, final Preview shown) {
+        audit.note(person, "asked for approval: " + shown.command());
+        return waiting.add(person, Role.of(wish.action()), wish, shown);
+    }
+
+    List<PendingApprovals.Request> waiting() {
+        return waiting.all();
+    }
+
+    Outcome approve(final ConsoleUser person, final long id) {
+        final PendingApprovals.Request request = waiting.find(id);
+        require(person, request.role());
+        if (request.person().equals(person.name())) {
+            throw new RequestRefusal(403, "SECOND_PERSON", "another person must approve your request");
+        }
+        final AdminRunner.Plan plan = plan(request.person(), request.wish());
+        waiting.take(id);
+        // Requests stored by earlier versions hold the outcome text instead of the effect text.
+        if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
+            throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
+        }
+        return new Outcome(execute(request.person(), person.name(), request.wish(), plan), null);
+    }
+
+    /** Rejects a pending request. Its author and any operator who could approve it may do so. */
+    void refuse(final ConsoleUser person, final long id) {
+        final PendingApprovals.Request request = waiting.find(id);
+        if (!request.person().equals(person.name())) {
+            require(person, request.role());
+        }
+        waiting.take(id);
+        audit.note(
+                person.name(),
+                "rejected " + request.person() + "'s " + request.shown().command());
+    }
+
+    private AdminRunner.Plan plan(final String person, final ActionRequest wish) {
+        final AdminRunner.Plan plan = actions.plan(wish.action(), values(person, wish));
+        return isAlreadyCounted(wish, plan.movement())
+                ? new AdminRunner.Plan(plan.command(), plan.effect(), plan.outcome(), null)
+                : plan;
+    }
+
+    /** Returns whether this completes a withdrawal that already counted towards a daily limit when it was accepted. */
+    private boolean isAlreadyCounted(final ActionRequest wish, final Movement movement) {
+        return wish.action().equals("end-withdrawal")
+                && !wish.values().getOrDefault("--completed", "").isBlank()
+                && audit.newest().stream()
+                        .anyMatch(entry -> entry.done()
+                                && entry.amount() == movement.amount()
+                                && movement.asset().equals(entry.asset())
+                                && entry.did().startsWith("exchange admin checks ")
+                                && entry.did()
+                                        .endsWith(" withdrawal " + wish.values().get("ID")));
+    }
+
+    private Preview shown(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
+        return new Preview(
+                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
+    }
+
+    private String execute(
+            final String person, final String second, final ActionRequest wish, final AdminRunner.Plan plan) {
+        final Movement movement = plan.movement();
+        final AuditLog.Entry entry = audit.begin(
+                person,
+                second,
+                plan.command(),
+                wish.reason(),
+                movement == null ? null : movement.asset(),
+                movement == null ? 0 : movement.amount());
+        try {
+            final String result = actions.perform(wish.action(), values(person, wish), person, second);
+            // Record only the first line, because later lines may contain secrets.
+            audit.end(entry, result.lines().findFirst().orElse(""), true);
+            return result;
+        } catch (final RuntimeException ex) {
+            audit.end(entry, String.valueOf(ex.getMessage()), false);
+            throw ex;
+        }
+    }
+
+    /** Adds the operator's name and reason, truncated to fit the journal. The audit log keeps the full reason. */
+    private static Map<String, String> values(final String person, final ActionRequest wish) {
+        final Map<String, String> values = new HashMap<>(wish.values());
+        final String plain = Normalizer.normalize(person + ": " + wish.reason(), Normalizer.Form.NFKD)
+                .replaceAll("\\p{M}", "")
+                .replaceAll("[^ -~]", "?");
+        values.put(ActionForm.REASON, plain.substring(0, Math.min(plain.length(), MAX_JOURNAL_REASON_LENGTH)));
+        return values;
+    }
+
+    private static void checkReason(final ActionRequest wish) {
+        if (Role.of(wish.action()) != Role.VIEWER && wish.reason().isBlank()) {
+            throw new UserError("give a reason: it goes into the audit log");
+        }
+        if (wish.reason().length() > MAX_REASON_LENGTH) {
+            throw new UserError("a reason can have at most " + MAX_REASON_LENGTH + " characters");
+        }
+    }
+
+    private static void require(final ConsoleUser person, final Role role) {
+        if (!person.may(role)) {
+            throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role " + role.word());
+        }
+    }
+}

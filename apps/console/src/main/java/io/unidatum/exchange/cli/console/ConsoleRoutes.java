@@ -1,0 +1,114 @@
+package io.unidatum.exchange.cli.console;
+
+import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.runtime.health.HealthStatus;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Maps the methods and paths of the operators' API to their handlers. Thread safe. */
+final class ConsoleRoutes {
+    private final AdminRunner runner;
+    private final PeopleService people;
+    private final ApprovalService approvals;
+    private final AuditLog audit;
+    private final Overview overview;
+    private final Records records;
+    private final CustomerService customers;
+
+    ConsoleRoutes(
+            final AdminRunner runner,
+            final PeopleService people,
+            final ApprovalService approvals,
+            final AuditLog audit,
+            final Overview overview) {
+        this.runner = runner;
+        this.people = people;
+        this.approvals = approvals;
+        this.audit = audit;
+        this.overview = overview;
+        records = new Records(runner::database);
+        customers = new CustomerService(runner, records, audit);
+    }
+
+    /** This process's health, in the form that all processes use. */
+    ConsoleHealth health() {
+        final boolean isConnected = runner.status().connected();
+        return new ConsoleHealth(
+                "desk",
+                HealthStatus.upOrDegraded(isConnected),
+                isConnected ? "connected" : runner.status().problem());
+    }
+
+    /** Returns the routes that need no authentication. */
+    Map<String, Function<Call, Object>> publicRoutes() {
+        return Map.of(
+                "POST /api/invitation", people::previewInvitation,
+                "POST /api/invitation/accept", people::accept,
+                "POST /api/session", people::logIn);
+    }
+
+    /** Returns the routes that require a logged-in operator. */
+    Map<String, Function<Call, Object>> authenticatedRoutes() {
+        final Map<String, Function<Call, Object>> routes = new LinkedHashMap<>();
+        routes.put("GET /api/session", people::currentUser);
+        routes.put("POST /api/session/end", people::end);
+        routes.put("GET /api/people", people::list);
+        routes.put("POST /api/people/dismiss", people::dismiss);
+        routes.put("GET /api/overview", call -> overview.report());
+        routes.put("GET /api/markets", call -> runner.read(AdminViews::markets));
+        routes.put("GET /api/last-day", call -> records.query(call.person(), List.of("last-day"), Map.of()));
+        routes.put("GET /api/status", call -> records.status());
+        routes.put("GET /api/search", customers::search);
+        routes.put("GET /api/account", customers::account);
+        routes.put("GET /api/account/lists", customers::lists);
+        routes.put("POST /api/account/note", customers::addNote);
+        routes.put("POST /api/account/name", customers::setName);
+        routes.put("GET /api/checks", customers::checks);
+        routes.put("GET /api/withdrawals", call -> runner.read(AdminViews::withdrawals));
+        routes.put("GET /api/approvals", this::approvals);
+        routes.put(
+                "GET /api/audit",
+                call -> call.person().seesCustomers()
+                        ? audit.newest()
+                        : audit.newest().stream()
+                                .map(AuditLog.Entry::withoutCustomers)
+                                .toList());
+        routes.put("GET /api/actions", call -> approvals.offered(call.person()));
+        routes.put("POST /api/actions/show", call -> approvals.show(call.person(), call.actionRequest()));
+        routes.put("POST /api/actions/perform", call -> approvals.perform(call.person(), call.actionRequest()));
+        routes.put("POST /api/actions/approve", call -> approvals.approve(call.person(), call.number("id")));
+        routes.put("POST /api/actions/refuse", call -> {
+            approvals.refuse(call.person(), call.number("id"));
+            return Map.of();
+        });
+        return routes;
+    }
+
+    private List<Map<String, Object>> approvals(final Call call) {
+        final UnaryOperator<String> shown = call.person().seesCustomers() ? text -> text : AuditLog.Entry::hide;
+        return approvals.waiting().stream()
+                .map(request -> Map.<String, Object>of(
+                        "id", request.id(),
+                        "person", request.person(),
+                        "time", request.time(),
+                        "role", request.role(),
+                        "command", shown.apply(request.shown().command()),
+                        "effect", shown.apply(request.shown().effect()),
+                        "reason", shown.apply(request.wish().reason()),
+                        "second", request.shown().second()))
+                .toList();
+    }
+
+    /** Maps a failure to an error response. Returns null for an internal error. */
+    static RequestRefusal explain(final Throwable failure) {
+        if (failure instanceof RequestRefusal refusal) {
+            return refusal;
+        }
+        return failure instanceof UserError ? new RequestRefusal(400, "REFUSED", failure.getMessage()) : null;
+    }
+}

@@ -1,0 +1,45 @@
+package io.unidatum.exchange.cli.console;
+
+import io.unidatum.exchange.cli.base.UserError;
+import java.util.Set;
+
+/**
+ * A user of the operators' page.
+ *
+ * @param password the password hash, or null for login by invitation only, which is limited to development.
+ * @param secret the TOTP secret in hex, or null if there is no password.
+ * @param invited the creation time of the last accepted invitation in epoch milliseconds; that invitation and all older
+ *     ones are invalid.
+ */
+record ConsoleUser(String name, Set<Role> roles, String password, String secret, long invited) {
+    /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
+    private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
+
+    /** Returns the name if it is valid, and throws otherwise. */
+    static String checkName(final String name) {
+        if (!name.matches(FORM)) {
+            throw new UserError(
+                    "'" + name + "' is not a name: use 2 to 16 lower-case letters, digits, dots and hyphens");
+        }
+        return name;
+    }
+
+    boolean may(final Role role) {
+        return roles.contains(role);
+    }
+
+    /** Returns whether this operator may see customer identities. */
+    boolean seesCustomers() {
+        return may(Role.SUPPORT) || may(Role.TREASURY);
+    }
+
+    /** Returns a record with no roles. It is kept so that earlier invitations for this name stay invalid. */
+    static ConsoleUser dismissed(final String name, final long now) {
+        return new ConsoleUser(name, Set.of(), null, null, now);
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + roles;
+    }
+}

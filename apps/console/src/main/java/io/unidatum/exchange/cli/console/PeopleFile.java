@@ -1,0 +1,45 @@
+package io.unidatum.exchange.cli.console;
+
+import io.unidatum.exchange.cli.base.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Stores the users of the operators' page in a file that only its owner can read. Thread safe. */
+final class PeopleFile {
+    private final JsonFile<ConsoleUser[]> file;
+    private final Map<String, ConsoleUser> people = new TreeMap<>();
+
+    PeopleFile(final Path file) {
+        this.file = new JsonFile<>(file, ConsoleUser[].class);
+        this.file.read().ifPresent(kept -> {
+            for (final ConsoleUser person : kept) {
+                people.put(person.name(), person);
+            }
+        });
+    }
+
+    /** Finds a person by name; null if there is none. */
+    synchronized ConsoleUser find(final String name) {
+        return people.get(name);
+    }
+
+    synchronized List<ConsoleUser> all() {
+        return List.copyOf(people.values());
+    }
+
+    synchronized void put(final ConsoleUser person) {
+        final ConsoleUser before = people.put(person.name(), person);
+        try {
+            file.write(people.values().toArray(ConsoleUser[]::new));
+        } catch (final UserError ex) {
+            if (before == null) {
+                people.remove(person.name());
+            } else {
+                people.put(person.name(), before);
+            }
+            throw ex;
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Infrastructure shared by all commands: user errors, the version and logging. It depends on no specific command or
- * setting.
- */
-package io.unidatum.exchange.cli.base;

@@ -1,0 +1,102 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.settlement.LastIds;
+import io.unidatum.exchange.client.view.ApiKeyView;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.protocol.Hash256;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
+import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
+
+/** Builds the commands that several actions share or that are non-trivial to encode. */
+final class AdminRequests {
+    private AdminRequests() {}
+
+    static AdminRequest createAsset(final int assetId, final String name) {
+        return commands -> commands.createAsset().assetId(assetId).name(name);
+    }
+
+    static AdminRequest createInstrument(final InstrumentDefinition terms) {
+        return commands -> commands.createInstrument()
+                .instrumentId(terms.instrumentId())
+                .symbol(terms.symbol())
+                .baseAsset(terms.baseAsset())
+                .quoteAsset(terms.quoteAsset())
+                .tickSize(terms.tickSize())
+                .lotSize(terms.lotSize())
+                .maxOrderQuantity(terms.maxOrderQuantity())
+                .protectionBand(terms.protectionBand());
+    }
+
+    static AdminRequest createAccount(final long account, final int feeTier) {
+        return commands -> commands.account(account).createAccount().feeTier((short) feeTier);
+    }
+
+    static AdminRequest setApiKey(final ApiKeyView key) {
+        return commands -> {
+            final SetApiKeyEncoder command = commands.account(key.account()).setApiKey();
+            command.apiKeyId(key.apiKeyId())
+                    .generation(key.generation())
+                    .enabled(key.enabled() ? BooleanType.TRUE : BooleanType.FALSE)
+                    .expireTime(key.expireTime())
+                    .networks(key.networks());
+            command.permissions()
+                    .clear()
+                    .read(key.mayRead())
+                    .trade(key.mayTrade())
+                    .withdraw(key.mayWithdraw());
+        };
+    }
+
+    static AdminRequest setPrincipal(final byte[] publicKey, final Role role, final boolean enabled) {
+        return commands -> {
+            final SetPrincipalEncoder command = commands.setPrincipal();
+            Hash256.put(command.publicKey(), publicKey);
+            command.role(role).enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE);
+        };
+    }
+
+    static AdminRequest deposit(final long account, final int assetId, final long amount, final byte[] depositId) {
+        return AdapterCommands.deposit(account, assetId, amount, depositId, 0)::encode;
+    }
+
+    static AdminRequest adjust(final long account, final int assetId, final long amount, final String reason) {
+        return commands -> commands.account(account)
+                .adjustBalance()
+                .assetId(assetId)
+                .amount(amount)
+                .reason(reason);
+    }
+
+    static AdminRequest raiseIds(final LastIds last) {
+        return commands -> commands.raiseIds()
+                .lastOrderId(last.order())
+                .lastTradeId(last.trade())
+                .lastWithdrawalId(last.withdrawal());
+    }
+
+    /** Builds a command that changes the capacity limits. A value of 0 leaves that limit unchanged. */
+    static AdminRequest setCapacity(final Capacity limits, final String reason) {
+        return commands -> limits.encode(commands.setCapacity().reason(reason).limits());
+    }
+
+    static AdminRequest setEncodingVersion(final int version) {
+        return commands -> commands.setEncodingVersion().encodingVersion(version);
+    }
+
+    static AdminRequest setConsumer(final String consumer, final boolean enabled, final String reason) {
+        return commands -> commands.setConsumer()
+                .consumer(consumer)
+                .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
+                .reason(reason);
+    }
+
+    static AdminRequest setRetention(final long marginNs, final int scarceMembers, final String reason) {
+        return commands -> commands.setRetention()
+                .marginNs(marginNs)
+                .scarceMembers((short) scarceMembers)
+                .reason(reason);
+    }
+}

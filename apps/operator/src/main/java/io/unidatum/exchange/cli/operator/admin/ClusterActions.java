@@ -1,0 +1,182 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.state.ViewLoader;
+import io.unidatum.exchange.cli.settings.GatewaySettings;
+import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.StateHashes;
+import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.DirectBuffer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Actions on the cluster itself. */
+final class ClusterActions {
+    private ClusterActions() {}
+
+    @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
+    static final class Principal extends AdminAction {
+        @Parameters(index = "0", paramLabel = "ROLE", description = "gateway, adapter, operator, node or accounts")
+        private Role role;
+
+        @Parameters(index = "1", paramLabel = "PUBLIC_KEY", description = "64 hex digits, as 'exchange keygen' prints")
+        private String publicKey;
+
+        @Option(names = "--disable", description = "Take the role away")
+        private boolean disable;
+
+        @Override
+        void run(final OperatorClient client) {
+            propose(
+                    client,
+                    (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
+            applyAndReport(
+                    client,
+                    AdminRequests.setPrincipal(
+                            InitAction.publicKey(publicKey),
+                            io.unidatum.exchange.sbe.common.Role.valueOf(role.name()),
+                            !disable),
+                    "The key " + publicKey + " is " + (disable ? "no longer " : "") + "accepted for the role " + role);
+        }
+
+        private enum Role {
+            OPERATOR,
+            GATEWAY,
+            ADAPTER,
+            NODE,
+            ACCOUNTS
+        }
+    }
+
+    @Command(
+            name = "snapshot",
+            description = "Takes a snapshot on all nodes, so that they restart quickly. Trading goes on meanwhile.")
+    static final class Snapshot extends AdminAction {
+        @Override
+        void run(final OperatorClient client) {
+            final SnapshotPauses pauses = SnapshotPauses.before(cluster.members());
+            requestSnapshot(client);
+            out().println("All nodes are taking a snapshot");
+            out().flush();
+            pauses.print(out());
+        }
+    }
+
+    @Command(
+            name = "state-hash",
+            description = {
+                "Records a hash of the state in the journal and prints it. It is the same on all nodes.",
+                "For a large state, it takes a snapshot and prints the hash of that."
+            })
+    static final class StateHash extends AdminAction {
+        @Override
+        void run(final OperatorClient client) {
+            final CommandResult result = apply(client, CommandEncoder::recordStateHash);
+            final AtomicReference<Long> hash = new AtomicReference<>();
+            new ViewLoader(cluster.members(), network.ownHost())
+                    .replayRange(
+                            result.firstSequence() - 1,
+                            result.lastSequence(),
+                            new HashHandler(result.lastSequence(), hash));
+            if (hash.get() != null) {
+                out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
+                return;
+            }
+            final SnapshotPauses snapshots = SnapshotPauses.before(cluster.members());
+            requestSnapshot(client);
+            out().println(SnapshotHashes.compare(
+                    snapshots.completed(), cluster.members().size()));
+        }
+    }
+
+    @Command(
+            name = "encoding-version",
+            description = {
+                "Switches on the features of a new encoding version, after every process has been upgraded.",
+                "All nodes must answer and know the version. From version 11 on, so must every running gateway, ledger "
+                        + "adapter and market data publisher.",
+                "There is no way back. New exchanges have version " + Bootstrap.ENCODING_VERSION + "."
+            })
+    static final class EncodingVersion extends AdminAction implements UsesRunningSettings {
+        @Parameters(
+                paramLabel = "VERSION",
+                description = "Encoding version: see 'exchange manual upgrade#encoding-versions'")
+        private int version;
+
+        @Option(
+                names = "--force",
+                description = "Go ahead even if a process cannot be checked, or the ledger cannot switch its layout")
+        private boolean isForced;
+
+        @Mixin
+        private GatewaySettings gateway;
+
+        @Mixin
+        private GatewayStatusSettings gatewayStatus;
+
+        @Override
+        void run(final OperatorClient client) {
+            final int current = KnownVersions.require(cluster.members(), version);
+            // Readers report the versions that they know only since version 11.
+            if (version >= EncodingVersions.GROUPS && version > current) {
+                new UpgradeCheck(gatewayStatus.all(), gateway.marketDataStatus.all(), gateway.ledgerStatus.all())
+                        .require(version, isForced)
+                        .forEach(doubt -> out().println("Warning: " + doubt));
+            }
+            final CommandResult result = applyAndReport(
+                    client, AdminRequests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
+            if (version >= EncodingVersions.CAPACITY) {
+                ClusterCapacity.setDefaults(client, cluster.members(), result.lastSequence())
+                        .ifPresent(this::printLimits);
+            }
+        }
+
+        private void printLimits(final ClusterCapacity capacity) {
+            out().println("These limits now apply. 'exchange admin capacity' checks all heaps, and changes limits.");
+            CapacityTables.print(out(), capacity.facts(), capacity.nodes());
+        }
+    }
+
+    private static void requestSnapshot(final OperatorClient client) {
+        try {
+            client.requestSnapshot().join();
+        } catch (final CompletionException ex) {
+            throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
+        }
+    }
+
+    /**
+     * Captures the state hash recorded at a sequence. The result is null if the hash does not cover the whole state.
+     */
+    private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
+        @Override
+        public void onEvent(
+                final long sequence,
+                final long time,
+                final int templateId,
+                final DirectBuffer buffer,
+                final int offset,
+                final int blockLength,
+                final int version) {
+            if (sequence == at && templateId == StateHashRecordedDecoder.TEMPLATE_ID) {
+                final StateHashRecordedDecoder event =
+                        new StateHashRecordedDecoder().wrap(buffer, offset, blockLength, version);
+                hash.set(event.algorithm() == StateHashes.WHOLE_STATE ? event.stateHash() : null);
+            }
+        }
+
+        @Override
+        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+            // Frame boundaries are not needed to find the hash.
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.unidatum.exchange.cli.operator.status;
+
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.node.standby.StandbyHealth;
+import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthSummary;
+import io.unidatum.exchange.runtime.health.HeapHealth;
+import io.unidatum.exchange.runtime.health.NodeHealth;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Queries processes on any host by address, and prints one status line for each. */
+final class StatusLines {
+    private static final String LINE = "%-14s %-22s %-9s %s%n";
+
+    private final List<Line> lines = new ArrayList<>();
+
+    private record Line(String name, String endpoint, Health.Response response) {
+        boolean isNode() {
+            return name.startsWith("node-");
+        }
+    }
+
+    void add(final String name, final String endpoint) {
+        lines.add(new Line(name, endpoint, Health.of(endpoint)));
+    }
+
+    /** Adds the instances of a process. All but the first have their index appended to the name. */
+    void addAll(final String name, final List<String> endpoints) {
+        for (int i = 0; i < endpoints.size(); i++) {
+            add(i == 0 ? name : name + "-" + i, endpoints.get(i));
+        }
+    }
+
+    boolean anyResponds() {
+        return lines.stream().anyMatch(line -> line.response().code() != 0);
+    }
+
+    /** Prints the table, and returns whether all processes are healthy and the cluster has a leader. */
+    boolean print(final PrintWriter out) {
+        out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
+        for (final Line line : lines) {
+            final Health.Response response = line.response();
+            final String status = response.summary().status();
+            out.printf(
+                    LINE,
+                    line.name(),
+                    line.endpoint(),
+                    status.isEmpty() ? "DOWN" : status,
+                    response.code() == 0 || line.isNode() ? ofNode(response) : of(response.summary()));
+        }
+        final boolean isHealthy = lines.stream()
+                        .allMatch(line -> line.response().ok()
+                                && !line.response().summary().isStarved())
+                && lines.stream().anyMatch(line -> line.response().node().isLeader());
+        out.println();
+        out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
+        return isHealthy;
+    }
+
+    private static Optional<String> heapProblem(final HealthSummary health) {
+        return Optional.ofNullable(health.heap()).map(HeapHealth::problem);
+    }
+
+    /** Summarises a node's health, including the build and encoding version that a rolling upgrade depends on. */
+    static String ofNode(final Health.Response response) {
+        if (response.code() == 0) {
+            return "does not answer";
+        }
+        final HealthSummary summary = response.summary();
+        final StandbyHealth standby = HealthJson.readOrEmpty(response.body(), StandbyHealth.class);
+        if (standby.isStandby()) {
+            return of(summary) + ", " + standby.lagMs() + " ms behind, build " + text(standby.version());
+        }
+        final NodeHealth node = response.node();
+        return summary.role().toLowerCase(Locale.ROOT) + ", sequence "
+                + text(node.journal().lastSequence())
+                + ", term " + text(node.consensus().term()) + ", build " + text(node.version())
+                + ", encoding " + text(node.encodingVersion()) + " of " + text(node.knownEncodingVersion())
+                + heapProblem(summary).map(problem -> "; " + problem).orElse("");
+    }
+
+    private static String text(final Object field) {
+        return Objects.toString(field, "");
+    }
+
+    /** Summarises the health of a process other than a node. */
+    static String of(final HealthSummary component) {
+        final String facts = Stream.of(component.message(), component.problem(), component.reason())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .or(() -> heapProblem(component))
+                .orElse("");
+        final String role = component.role().toLowerCase(Locale.ROOT);
+        return role.isEmpty() || facts.isEmpty() ? role + facts : role + ": " + facts;
+    }
+}

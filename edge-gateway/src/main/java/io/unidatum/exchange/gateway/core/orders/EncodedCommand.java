@@ -1,0 +1,234 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.client.view.ProtectionView;
+import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.OrderSpec;
+import io.unidatum.exchange.protocol.OrderSpecCodec;
+import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
+import io.unidatum.exchange.sbe.common.ConnectionState;
+import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** An encoded command that occupies the first {@code length} bytes of the buffer. */
+record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
+    private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
+    private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
+
+    /** Returns the account that the command acts for. */
+    long account() {
+        return buffer.getLong(
+                MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.accountEncodingOffset(),
+                ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** The header of every command, with the cluster time after which it must have no effect. */
+    record Header(CommandOrigin origin, long validUntilNs, CommandIdentity identity) {
+        /** Returns the header of a batch entry, with a deterministically derived request id. */
+        Header part(final int index) {
+            return new Header(
+                    new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId())
+                            .inTurn(origin.turn()),
+                    validUntilNs,
+                    identity);
+        }
+
+        private CommandEncoder encoder(final int capacity) {
+            return new CommandEncoder(new UnsafeBuffer(new byte[capacity]), 0)
+                    .requestId(origin.requestId().high(), origin.requestId().low())
+                    .account(origin.caller().account())
+                    .actor(origin.caller().apiKeyId())
+                    .connectionId(origin.connectionId())
+                    .validUntil(validUntilNs);
+        }
+    }
+
+    static EncodedCommand newOrder(final Header header, final OrderSpec order) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        OrderSpecCodec.encode(order, command.newOrder());
+        return of(header, command);
+    }
+
+    static EncodedCommand list(final Header header, final OrderListRequest list) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final NewOrderListEncoder encoder =
+                command.newOrderList().listType(list.type()).clientListId(list.clientListId());
+        final NewOrderListEncoder.OrdersEncoder orders =
+                encoder.ordersCount(list.orders().size());
+        for (final OrderSpec order : list.orders()) {
+            putEntry(command, encoder.limit(), order);
+            orders.next();
+        }
+        return of(header, command);
+    }
+
+    static EncodedCommand replace(final Header header, final Cancellation old, final OrderSpec order) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final ReplaceOrderEncoder encoder = command.replaceOrder()
+                .orderId(old.order().orderId())
+                .clientOrderId(old.order().clientOrderId())
+                .requiredStatus(old.requiredStatus());
+        final ReplaceOrderEncoder.OrdersEncoder orders = encoder.ordersCount(1);
+        putEntry(command, encoder.limit(), order);
+        orders.next();
+        return of(header, command);
+    }
+
+    static EncodedCommand test(final Header header, final EncodedCommand tested) {
+        final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
+        envelope.testOrder();
+        envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
+        return new EncodedCommand(envelope.buffer(), envelope.length() + tested.length(), header.identity(), Turn.NONE);
+    }
+
+    /** An entry of a repeating group of orders has the layout of a NewOrder without its command header. */
+    private static void putEntry(final CommandEncoder command, final int offset, final OrderSpec order) {
+        OrderSpecCodec.encode(
+                order, new NewOrderEncoder().wrap(command.buffer(), offset - CommandHeaderEncoder.ENCODED_LENGTH));
+    }
+
+    /** Encodes a {@linkplain OrderListRequest#isPlainPair plain pair}. */
+    static EncodedCommand oco(final Header header, final OrderListRequest pair) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        OrderSpecCodec.encode(pair.first(), pair.last(), command.newOco());
+        return of(header, command);
+    }
+
+    static EncodedCommand cancel(final Header header, final OrderRef target) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
+        return of(header, command);
+    }
+
+    static EncodedCommand amend(final Header header, final OrderRef target, final AmendRequest terms) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.amendOrder()
+                .orderId(target.orderId())
+                .clientOrderId(target.clientOrderId())
+                .newPrice(terms.price())
+                .newQuantity(terms.quantity())
+                .newStopPrice(terms.stopPrice());
+        return of(header, command);
+    }
+
+    /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
+    static EncodedCommand massCancel(final Header header, final int instrumentId, final Side side) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.massCancel().instrumentId(instrumentId).side(side);
+        return of(header, command);
+    }
+
+    static EncodedCommand firmMassCancel(final Header header, final int instrumentId, final Side side) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.firmMassCancel().instrumentId(instrumentId).side(side);
+        return of(header, command);
+    }
+
+    static EncodedCommand massQuote(final Header header, final QuoteRequest quote) {
+        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final MassQuoteEncoder encoder = command.massQuote();
+        encoder.instrumentId(quote.instrument().instrumentId()).selfTradePrevention(quote.prevention());
+        encoder.flags()
+                .postOnly(quote.postOnly())
+                .reportLevels(quote.reportLevels())
+                .skipCrossing(quote.skipCrossing());
+        final MassQuoteEncoder.QuotesEncoder levels =
+                encoder.quotesCount(quote.levels().size());
+        for (final QuoteRequest.Level level : quote.levels()) {
+            levels.next().price(level.price()).quantity(level.quantity()).side(level.side());
+        }
+        return of(header, command);
+    }
+
+    static EncodedCommand killSwitch(final Header header, final String reason) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.killSwitch().reason(reason);
+        return of(header, command);
+    }
+
+    static EncodedCommand withdrawal(final Header header, final int assetId, final WithdrawalRequest withdrawal) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.requestWithdrawal()
+                .assetId(assetId)
+                .amount(withdrawal.amount())
+                .maxFee(withdrawal.maxFee())
+                .address(withdrawal.address());
+        return of(header, command);
+    }
+
+    static EncodedCommand protection(final Header header, final ProtectionView protection) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setMakerProtection()
+                .instrumentId(protection.instrumentId())
+                .quantity(protection.quantity())
+                .windowNs(protection.windowNs())
+                .freezeNs(protection.freezeNs());
+        return of(header, command);
+    }
+
+    static EncodedCommand subAccount(final Header header, final long subAccount, final String name) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setSubAccount().subAccount(subAccount).name(name);
+        return of(header, command);
+    }
+
+    static EncodedCommand limits(final Header header, final FirmRequests.Limits request) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setAccountLimits()
+                .instrumentId(request.instrumentId())
+                .maxOrderQuantity(request.limits().maxOrderQuantity())
+                .maxOrderNotional(request.limits().maxOrderNotional())
+                .maxPosition(request.limits().maxPosition())
+                .reason("set by the master account");
+        return of(header, command);
+    }
+
+    static EncodedCommand transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.transfer()
+                .fromAccount(transfer.from())
+                .toAccount(transfer.to())
+                .assetId(assetId)
+                .amount(transfer.amount());
+        return of(header, command);
+    }
+
+    static EncodedCommand deadManTimer(final Header header, final long timeoutNs) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setDeadManTimer().timeoutNs(timeoutNs);
+        return of(header, command);
+    }
+
+    static EncodedCommand firmDeadManTimer(final Header header, final long timeoutNs) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setFirmDeadManTimer().timeoutNs(timeoutNs);
+        return of(header, command);
+    }
+
+    static EncodedCommand connection(
+            final Header header, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.setConnection()
+                .sessionId(sessionId)
+                .gracePeriodNs(gracePeriodNs)
+                .state(state);
+        return of(header, command);
+    }
+
+    private static EncodedCommand of(final Header header, final CommandEncoder command) {
+        return new EncodedCommand(
+                command.buffer(),
+                command.length(),
+                header.identity(),
+                header.origin().turn());
+    }
+}

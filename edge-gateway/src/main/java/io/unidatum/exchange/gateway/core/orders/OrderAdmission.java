@@ -1,0 +1,154 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.auth.Access;
+import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
+import io.unidatum.exchange.gateway.core.auth.Caller;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
+
+/** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
+public final class OrderAdmission {
+    /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
+    public static final ApiException OVERLOAD = ApiError.unavailable(
+            "OVERLOADED",
+            "the exchange is overloaded and this attempt was not sent: send it again later, with the same "
+                    + "Idempotency-Key if an earlier attempt is in doubt; cancels are accepted");
+
+    private final ApiKeyDirectory keys;
+    private final OrderRateLimit rateLimit;
+    private final OrderRateLimit testLimit;
+    private final RecentRequests recent;
+    private final OrderBacklog backlog;
+    private final BooleanSupplier isWindowFull;
+
+    /** {@code isWindowFull} tells whether the cluster client's remaining room must be kept for cancels. */
+    public OrderAdmission(
+            final ApiKeyDirectory keys,
+            final OrderRateLimit rateLimit,
+            final OrderBacklog backlog,
+            final BooleanSupplier isWindowFull,
+            final NanoClock clock) {
+        this.keys = keys;
+        this.rateLimit = rateLimit;
+        this.testLimit = rateLimit.separate();
+        this.recent = new RecentRequests(clock);
+        this.backlog = backlog;
+        this.isWindowFull = isWindowFull;
+    }
+
+    /** The reasons for refusing to send commands. */
+    public enum Refusal {
+        /** The caller may not trade. */
+        NOT_PERMITTED,
+        /** The order rate limit is exceeded. */
+        RATE_LIMITED,
+        /** Too many commands are in flight. */
+        OVERLOADED
+    }
+
+    /**
+     * Checks the caller's permission. Orders and withdrawals also need an up-to-date key directory, because the key may
+     * have been revoked; cancels do not.
+     *
+     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if the permission is missing, or 503 while this gateway
+     *     catches up with the journal.
+     */
+    public void permit(final Caller caller, final Access access) {
+        access.require(caller);
+        if ((access == Access.TRADE || access == Access.WITHDRAW) && caller.isSigned() && !keys.isComplete()) {
+            throw ApiError.unavailable(
+                    "STARTING",
+                    "this gateway is still starting and cannot check your API key yet: send it again in a "
+                            + "moment; cancels are accepted");
+        }
+    }
+
+    /**
+     * Checks the caller's permission and charges the rate limit.
+     *
+     * @param orders the number of orders to charge.
+     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or 429 if the limit is exceeded.
+     */
+    void admit(final Caller caller, final Access access, final int orders) {
+        permit(caller, access);
+        rateLimit.admit(caller.account(), orders);
+    }
+
+    /**
+     * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
+     * It is also exempt from overload, which would hide the outcome of the first attempt.
+     *
+     * @param fingerprint identifies the request ids of the command's orders.
+     */
+    void admit(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+        permit(origin.caller(), access);
+        if (orders == 0) {
+            return;
+        }
+        if (access == Access.TRADE && isExcess(origin, fingerprint)) {
+            throw OVERLOAD;
+        }
+        try {
+            rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
+            recent.add(fingerprint);
+        } catch (final ApiException tooMany) {
+            if (!recent.tryRetry(fingerprint)) {
+                throw tooMany;
+            }
+        }
+    }
+
+    /** Whether an order must be refused with {@link #OVERLOAD}. */
+    public boolean isExcess(final CommandOrigin origin) {
+        return isExcess(origin, origin.requestId().fingerprint());
+    }
+
+    private boolean isExcess(final CommandOrigin origin, final long fingerprint) {
+        // A counted order was admitted earlier, and may be the second half of a replacement.
+        if (origin.isCounted() || origin.isReplayOnly()) {
+            return false;
+        }
+        final boolean isFull = origin.isFromSession() ? isWindowFull.getAsBoolean() : isOverloaded();
+        return isFull && !recent.contains(fingerprint);
+    }
+
+    private boolean isOverloaded() {
+        return backlog.refuses() || isWindowFull.getAsBoolean();
+    }
+
+    /**
+     * Charges one order to the rate limit, or returns false if the limit is exhausted or the exchange is overloaded.
+     * Throws as {@link #permit} does.
+     */
+    boolean tryCount(final Caller caller) {
+        permit(caller, Access.TRADE);
+        return !isOverloaded() && rateLimit.tryAdmit(caller.account(), 1);
+    }
+
+    boolean hasAdmitted(final RequestId requestId) {
+        return recent.contains(requestId.fingerprint());
+    }
+
+    /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
+    void admitTest(final Caller caller) {
+        permit(caller, Access.TRADE);
+        if (isOverloaded()) {
+            throw OVERLOAD;
+        }
+        testLimit.admit(caller.account(), 1);
+    }
+
+    /**
+     * Admits commands of a session that monitors its own key for changes. Does not allocate.
+     *
+     * @return null if they were admitted and charged to the rate limit, otherwise the reason.
+     */
+    Refusal tryAdmit(final Caller caller, final int orders) {
+        if (!Access.TRADE.isGrantedTo(caller)) {
+            return Refusal.NOT_PERMITTED;
+        }
+        return rateLimit.tryAdmit(caller.account(), orders) ? null : Refusal.RATE_LIMITED;
+    }
+}

@@ -1,0 +1,80 @@
+package io.unidatum.exchange.ledger;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** The orders that a batch creates or changes, with one row per order. Not thread safe. */
+final class BatchOrderRows {
+    private final Long2ObjectHashMap<OrderRow> rowByOrderId = new Long2ObjectHashMap<>();
+    /** In id order, which is also their order on disk. */
+    private final List<OrderRow> created = new ArrayList<>();
+
+    private final List<OrderRow> changed = new ArrayList<>();
+    private final StatusRows statusChanges = new StatusRows();
+
+    /** Creates the row for a newly accepted order. */
+    OrderRow create(final long orderId) {
+        final OrderRow row = new OrderRow(orderId, true);
+        if (rowByOrderId.put(orderId, row) != null) {
+            throw new LedgerFault("order " + orderId + " was accepted twice: the journal is damaged");
+        }
+        created.add(row);
+        return row;
+    }
+
+    /** Returns an order's row in this batch, creating a delta if there is none. */
+    OrderRow change(final long orderId) {
+        OrderRow row = rowByOrderId.get(orderId);
+        if (row == null) {
+            row = new OrderRow(orderId, false);
+            rowByOrderId.put(orderId, row);
+            changed.add(row);
+        }
+        return row;
+    }
+
+    /** Records that an order's latest event is the firing of its trigger. */
+    void onTriggered(final OrderRow row) {
+        statusChanges.onTriggered(row);
+    }
+
+    int size() {
+        return rowByOrderId.size() + statusChanges.size();
+    }
+
+    /** Visits each order that the batch creates. */
+    void forEachCreated(final Consumer<OrderRow> consumer) {
+        created.forEach(consumer);
+    }
+
+    void clear() {
+        rowByOrderId.clear();
+        created.clear();
+        changed.clear();
+        statusChanges.clear();
+    }
+
+    /** Prepares the rows for sending. Call once, after the batch's last event. */
+    void seal() {
+        OrderGroups.form(created);
+        // In id order, consecutive updates touch the same pages.
+        changed.sort(Comparator.comparingLong(row -> row.orderId));
+    }
+
+    /** Sends all rows as part of the connection's transaction. */
+    void write(final Connection connection, final LedgerLayout layout, final Partitions partitions)
+            throws SQLException {
+        OrderInserts.write(connection, layout.newOrders(), created);
+        for (final OrderRow row : created) {
+            partitions.created(row.orderId, TimeUnit.NANOSECONDS.toMicros(row.createdAtNs));
+        }
+        ChangedOrders.write(connection, partitions, changed);
+        statusChanges.write(connection, layout, List.of(changed, created));
+    }
+}

@@ -1,0 +1,67 @@
+package io.unidatum.exchange.cli.settings;
+
+import io.unidatum.exchange.runtime.RedisAddress;
+import io.unidatum.exchange.runtime.settings.EndpointList;
+import io.unidatum.exchange.runtime.settings.Secret;
+import io.unidatum.exchange.runtime.settings.Setting;
+import io.unidatum.exchange.runtime.settings.TextForm;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Redis connection settings. Read-only after parsing. */
+public final class RedisSettings extends SettingGroup {
+    @Setting(
+            name = "REDIS_HOST",
+            label = "HOST",
+            form = TextForm.HOST,
+            text = "Redis host. If set, `run` uses this server and starts none")
+    public String host = "127.0.0.1";
+
+    @Setting(name = "REDIS_PORT", text = "Redis port")
+    public int port = 6_379;
+
+    @Setting(
+            name = "REDIS_PASSWORD",
+            text = "Redis password, if there is one. `run` creates a random one for its own server")
+    public Secret password;
+
+    @Setting(name = "REDIS_PASSWORD_FILE", text = "File with the password, read if REDIS_PASSWORD is not set")
+    public Path passwordFile = Path.of("DATA_DIR/secrets/redis.password");
+
+    @Setting(
+            name = "REDIS_SENTINELS",
+            label = "HOST:PORT,...",
+            text = "Redis Sentinels to ask for the master, instead of REDIS_HOST and REDIS_PORT. If set, `run` starts "
+                    + "no Redis")
+    private EndpointList sentinels;
+
+    @Setting(name = "REDIS_SENTINEL_MASTER", label = "NAME", text = "Name by which the Sentinels know the master")
+    private String sentinelMaster = "exchange";
+
+    @Setting(
+            name = "REDIS_TLS",
+            text = "Whether Redis and its Sentinels use TLS; their certificates are verified. Always true with "
+                    + "REDIS_CA_FILE")
+    private boolean tls;
+
+    @Setting(
+            name = "REDIS_CA_FILE",
+            text = "PEM file with the CA certificates to verify Redis' certificate with; default: those that Java "
+                    + "trusts")
+    private Path caFile;
+
+    /** Returns the address of the Redis server or its Sentinels, with the password and TLS options. */
+    public RedisAddress address(final DataSettings data) {
+        return new RedisAddress(
+                sentinels == null ? List.of(host + ":" + port) : sentinels.all(),
+                sentinels == null ? "" : sentinelMaster,
+                password(data),
+                tls || caFile != null,
+                data.resolveOrEmpty(caFile));
+    }
+
+    /** Returns the password from the setting or its file, or an empty string if there is none. */
+    public String password(final DataSettings data) {
+        return data.secret(password, passwordFile, "REDIS_PASSWORD_FILE").orElse("");
+    }
+}

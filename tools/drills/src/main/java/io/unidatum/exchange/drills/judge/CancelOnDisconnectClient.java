@@ -1,0 +1,217 @@
+package io.unidatum.exchange.drills.judge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.exchange.Trader;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client with one cancel-on-disconnect order. It keeps its connection alive and reconnects immediately, so the order
+ * should survive. The checks must run on a single thread; the other methods are thread safe.
+ */
+final class CancelOnDisconnectClient implements WebSocket.Listener {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final int OK = 200;
+    /** After this long without a pong, the exchange may legitimately treat the client as disconnected. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final RunningExchange exchange;
+    private final int copy;
+    private final Trader trader;
+    private final Duration grace;
+    private final StringBuilder partial = new StringBuilder();
+    private WebSocket socket;
+    private boolean isConnecting;
+    private boolean isAuthenticated;
+    private String lastMessage = "nothing";
+    private String orderId = "";
+    private boolean wasCutOff;
+    private long lastPongNs;
+    private int proofs;
+
+    CancelOnDisconnectClient(final RunningExchange exchange, final int copy, final long account, final Duration grace) {
+        this.exchange = exchange;
+        this.copy = copy;
+        this.grace = grace;
+        trader = exchange.trader(account, copy);
+    }
+
+    /** Maintains the connection and places the order if necessary. Never throws. */
+    void maintain() {
+        try {
+            if (connection() != null) {
+                place();
+            }
+        } catch (final RuntimeException ex) {
+            // The gateway is unavailable; retry on the next call.
+        }
+    }
+
+    /**
+     * Checks the order once the exchange is healthy.
+     *
+     * @param sessionsEnded whether the cluster may have closed the gateway's session.
+     * @return the violation, or empty if the order survived or could legitimately be cancelled.
+     */
+    Optional<String> findViolation(final boolean sessionsEnded) {
+        final String id;
+        final boolean mayBeGone;
+        synchronized (this) {
+            id = orderId;
+            mayBeGone = grace.isZero() && (wasCutOff || sessionsEnded);
+        }
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        final Trader.Response response = trader.get("/api/v1/orders/" + id);
+        if (response.status() == OK && !"disconnect".equals(response.text("cancel_reason")) && !mayBeGone) {
+            proofs++;
+            return Optional.empty();
+        }
+        // Replace the order, so that a late cancel caused by this fault is not blamed on the next one.
+        trader.cancel(id);
+        synchronized (this) {
+            orderId = "";
+        }
+        return mayBeGone
+                ? Optional.empty()
+                : Optional.of("order " + id + " of account " + trader.account() + ", with " + grace.toSeconds()
+                        + " s of grace: " + response.status() + " " + response.body());
+    }
+
+    /** Describes why the client has not reconnected, or returns empty if it is authenticated. */
+    synchronized Optional<String> disconnectReason() {
+        return isAuthenticated
+                ? Optional.empty()
+                : Optional.of(
+                        "the client of account " + trader.account() + " is disconnected; last message: " + lastMessage);
+    }
+
+    /** Returns the number of checks in which the order had to survive and did. */
+    int proofs() {
+        return proofs;
+    }
+
+    synchronized void close() {
+        if (socket != null) {
+            socket.abort();
+        }
+    }
+
+    private synchronized WebSocket connection() {
+        if (socket != null) {
+            wasCutOff |= System.nanoTime() - lastPongNs > SILENCE_NS;
+            socket.sendPing(ByteBuffer.allocate(0));
+            return isAuthenticated ? socket : null;
+        }
+        if (!isConnecting) {
+            isConnecting = true;
+            exchange.http()
+                    .newWebSocketBuilder()
+                    .buildAsync(
+                            URI.create("ws://" + exchange.host() + ":"
+                                    + exchange.ports().webSocket(copy) + "/"),
+                            this)
+                    .whenComplete((opened, failure) -> connected(failure == null));
+        }
+        return null;
+    }
+
+    private synchronized void connected(final boolean isOpen) {
+        isConnecting = false;
+        if (!isOpen) {
+            wasCutOff = true;
+        }
+    }
+
+    private void place() {
+        synchronized (this) {
+            if (!orderId.isEmpty()) {
+                return;
+            }
+            wasCutOff = false;
+        }
+        final Trader.Response response = trader.place(Trader.limit("DEC/USD", "buy", "1", "80"), trader.account());
+        synchronized (this) {
+            orderId = response.text("order_id");
+        }
+    }
+
+    @Override
+    public synchronized void onOpen(final WebSocket opened) {
+        socket = opened;
+        isAuthenticated = false;
+        partial.setLength(0);
+        lastPongNs = System.nanoTime();
+        opened.sendText(
+                "{\"type\":\"auth\",\"account\":\"" + trader.account()
+                        + "\",\"cancel_on_disconnect\":true,\"connection_id\":\"" + trader.account()
+                        + "\",\"grace_ms\":" + grace.toMillis() + "}",
+                true);
+        opened.request(1);
+    }
+
+    @Override
+    public synchronized CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean last) {
+        partial.append(data);
+        if (last) {
+            take(partial.toString());
+            partial.setLength(0);
+        }
+        from.request(1);
+        return null;
+    }
+
+    private void take(final String text) {
+        lastMessage = text;
+        try {
+            final JsonNode message = MAPPER.readTree(text);
+            final String type = message.path("type").asText();
+            if ("authenticated".equals(type)) {
+                isAuthenticated = true;
+            } else if ("error".equals(type) && !isAuthenticated) {
+                // A gateway that has just been started does not know the account yet.
+                gone();
+            }
+        } catch (final IOException ex) {
+            gone();
+        }
+    }
+
+    @Override
+    public synchronized CompletionStage<?> onPong(final WebSocket from, final ByteBuffer message) {
+        lastPongNs = System.nanoTime();
+        from.request(1);
+        return null;
+    }
+
+    @Override
+    public synchronized CompletionStage<?> onClose(final WebSocket from, final int status, final String reason) {
+        onError(from, null);
+        return null;
+    }
+
+    @Override
+    public synchronized void onError(final WebSocket from, final Throwable error) {
+        if (from == socket) {
+            gone();
+        }
+    }
+
+    private void gone() {
+        wasCutOff = true;
+        if (socket != null) {
+            socket.abort();
+        }
+        socket = null;
+        isAuthenticated = false;
+    }
+}
