@@ -5,7 +5,7 @@
 
   <groupId>io.unidatum.exchange</groupId>
   <artifactId>exchange-parent</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>exchange</name>
   <description>An open, fault-tolerant spot cryptocurrency exchange on Aeron Cluster</description>
@@ -72,8 +72,8 @@
       </modules>
     </profile>
     <profile>
-      <!-- The manual of 0.2.0 tells users to install a library from source and then depend on version 0.2.0. For their
-           builds to keep working, 'install' also redirects that version to this one in the local repository. -->
+      <!-- The manuals of 0.2.0 and 0.3.0 tell users to install a library from source and then depend on that version. For
+           their builds to keep working, 'install' also redirects those versions to this one in the local repository. -->
       <id>relocation</id>
       <activation>
         <file>
@@ -113,7 +113,7 @@
             <version>3.1.2</version>
             <executions>
               <execution>
-                <id>relocation</id>
+                <id>relocation-0.2.0</id>
                 <phase>install</phase>
                 <goals>
                   <goal>install-file</goal>
@@ -121,6 +121,17 @@
                 <configuration>
                   <file>${project.build.directory}/relocation/0.2.0.pom</file>
                   <pomFile>${project.build.directory}/relocation/0.2.0.pom</pomFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>relocation-0.3.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/relocation/0.3.0.pom</file>
+                  <pomFile>${project.build.directory}/relocation/0.3.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>
