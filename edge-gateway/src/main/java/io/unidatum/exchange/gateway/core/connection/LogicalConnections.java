@@ -171,7 +171,7 @@ public final class LogicalConnections {
             return;
         }
         connection.whenIdle(() -> report(connection, loop, error -> {
-            if (error != null && !isFinal(error) && socket.logical() == null) {
+            if (error != null && !error.isFinal() && socket.logical() == null) {
                 socket.logical(connection);
             }
             done.accept(error);
