@@ -44,7 +44,7 @@ class GatewayContextTest {
     }
 
     @Test
-    void shouldSayWhichPortIsTakenAndWhatToSet() throws IOException {
+    void shouldNameThePortInUseAndItsSetting() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             final int port = taken.getLocalPort();
             final GatewayContext ctx = context();
@@ -62,7 +62,7 @@ class GatewayContextTest {
     }
 
     @Test
-    void shouldNotCarryOrdersInTheClearThroughANetwork() {
+    void shouldRefusePlaintextOrdersOverANetwork() {
         refused("TLS_CERT_FILE", ctx -> ctx.bindHost = "0.0.0.0");
         refused("set both", ctx -> ctx.tls = new TlsFiles("cert.pem", ""));
         final GatewayContext ofTests = context();
@@ -77,7 +77,7 @@ class GatewayContextTest {
     }
 
     @Test
-    void shouldSpeakTlsWithTheWorldAndShowMetricsToTheInsideAlone(@TempDir final Path folder) throws Exception {
+    void shouldUseTlsPubliclyAndServeMetricsOnlyInternally(@TempDir final Path folder) throws Exception {
         final TestCertificate certificate = TestCertificate.create(folder);
         final int statusPort = FreePorts.basePort(1);
         final HttpClient client =

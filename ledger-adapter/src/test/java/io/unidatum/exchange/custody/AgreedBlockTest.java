@@ -16,14 +16,14 @@ class AgreedBlockTest {
     private static final Change PAID = change("wallet", -5);
 
     @Test
-    void shouldWaitWhileTheNodesDifferAboutWhatTheExchangePaid() {
+    void shouldWaitWhileTheNodesDisagreeAboutAPayment() {
         assertThat(compare(block(List.of(), FEE, PAID), block(List.of(), FEE))).isEmpty();
         assertThat(compare(block(List.of(new Doubt("t", "wallet", false, "no receipt")))))
                 .isEmpty();
     }
 
     @Test
-    void shouldFollowAPayoutThoughTheNodesDifferAboutWhatItsRecipientSentBack() {
+    void shouldFollowAPayoutThoughTheNodesDisagreeAboutTheRecipientsRefund() {
         final AgreedBlock agreed = compare(
                         block(List.of(), FEE, PAID, change("wallet", 1)), block(List.of(), FEE, PAID))
                 .orElseThrow();

@@ -206,7 +206,7 @@ class BitcoinPayoutTest extends NetworkHarness {
 
     /** Earlier releases did not store the transactions that pay the cold address. */
     @Test
-    void shouldReadAPreviousTransactionThatIsNotStoredOrSayThatItIsMissing() throws Exception {
+    void shouldReadAPreviousTransactionThatIsNotStoredOrReportItMissing() throws Exception {
         final String previous = chain.mine(COLD, List.of(2 * ONE), 1);
         runUntil("SELECT count(*) FROM network_coins", "1");
         execute("TRUNCATE network_cold_transactions");

@@ -71,7 +71,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
-    void shouldShowWhatWaitsUntilItIsReplaced() throws Exception {
+    void shouldShowAPendingDepositUntilItIsReplaced() throws Exception {
         btcd.pay(address(ALICE), 3 * ONE);
         runUntil(DEPOSITS, "waiting");
         btcd.replace(address(ALICE), ONE);
@@ -182,7 +182,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
-    void shouldOfferMoreForWhatIsStuckAndLeaveOutWhatHasEndedByHand() throws Exception {
+    void shouldRaiseTheFeeOfAStuckPaymentAndOmitManuallyEndedWithdrawals() throws Exception {
         withdraw(BTC, ONE, OUTSIDE);
         final long ended = withdraw(BTC, 2 * ONE, TAPROOT);
         runUntil(SENT, "2");
@@ -235,7 +235,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
-    void shouldStoreWhatIsTooMuchAndOfferItBackAsAPsbt() throws Exception {
+    void shouldMoveTheExcessToColdStorageAndOfferItsReturnAsAPsbt() throws Exception {
         btcd.pay(address(ALICE), 40 * ONE);
         btcd.mine(6);
         runUntil(() -> Files.readAllLines(folder.resolve("signed")).size(), 2);

@@ -65,7 +65,7 @@ class ContractRecipientTest extends PayingHarness {
     }
 
     @Test
-    void shouldNotBookWhatATracerInventsAsReserve() throws Exception {
+    void shouldNotBookATransferThatATracerInventsAsReserve() throws Exception {
         for (final String own : List.of(wallets.get(0), COLD)) {
             anvil.call("anvil_setCode", OUTSIDE, "0x5f5f5f5f3473" + own.substring(2) + "5af15030ff");
             anvil.send(OUTSIDE, FINNEY, "");

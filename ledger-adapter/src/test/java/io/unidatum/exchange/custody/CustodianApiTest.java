@@ -96,7 +96,7 @@ class CustodianApiTest {
     }
 
     @Test
-    void shouldTellWhatToPayAndHearWhatBecameOfIt() throws Exception {
+    void shouldListPayoutsAndRecordTheirOutcomes() throws Exception {
         final long paid = exchange.requestWithdrawal(ALICE, USD, 25 * ONE, 0, "DE89370400440532013000");
         final long refused = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE89370400440532013001");
         assertThat(send("GET", "withdrawals", "")).isEqualTo("200 {\"withdrawals\":[]}");
@@ -123,7 +123,7 @@ class CustodianApiTest {
 
     @Test
     @Slow
-    void shouldListNothingToPayThatTheStandbyMayLack() throws Exception {
+    void shouldListNoPayoutThatTheStandbyMayLack() throws Exception {
         try (TestPostgres primary = TestPostgres.own()) {
             final Database database = new Database(primary.connections(primary.createDatabase()));
             final CustodianService service = new CustodianService(exchange, database, Set.of(), Set.of(), 1_000);
@@ -172,7 +172,7 @@ class CustodianApiTest {
     }
 
     @Test
-    void shouldHearOnlyWhoHasTheSecret() throws Exception {
+    void shouldRequireAValidSignature() throws Exception {
         final long nowMs = System.currentTimeMillis();
         assertThat(send("GET", "withdrawals", "", nowMs, "another secret")).startsWith("401");
         assertThat(send("GET", "withdrawals", "", nowMs - 31_000, SECRET)).startsWith("401");

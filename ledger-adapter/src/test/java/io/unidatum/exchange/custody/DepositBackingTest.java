@@ -21,7 +21,7 @@ class DepositBackingTest extends PayingHarness {
     private static final BigInteger FIVE_DOLLARS = BigInteger.valueOf(5_000_000);
 
     @Test
-    void shouldHoldWhatATracerCountsTwiceAndReleaseOnlyWhatArrived() throws Exception {
+    void shouldHoldADepositThatATracerCountsTwiceAndReleaseOnlyTheAmountReceived() throws Exception {
         payWithAFalseTrace(ALICE, ETHER);
         anvil.pay(address(BOB), ETHER);
         mineUntil(() -> shown(BOB), List.of("credited 1"));
@@ -161,7 +161,7 @@ class DepositBackingTest extends PayingHarness {
     }
 
     @Test
-    void shouldDropAHeldDepositWhoseBlockIsReplacedAndGoOn() throws Exception {
+    void shouldDropAHeldDepositWhoseBlockIsReplacedAndContinue() throws Exception {
         anvil.mine(2);
         payWithAFalseTrace(ALICE, ETHER);
         anvil.mine(1);
@@ -174,7 +174,7 @@ class DepositBackingTest extends PayingHarness {
     }
 
     @Test
-    void shouldLearnOfAPartialReleaseFromTheBooksAfterARestore() throws Exception {
+    void shouldLearnOfAPartialReleaseFromTheLedgerAfterARestore() throws Exception {
         backUp();
         payWithAFalseTrace(ALICE, ETHER);
         mineUntil(() -> shown(ALICE), List.of(ONE_OF_TWO));

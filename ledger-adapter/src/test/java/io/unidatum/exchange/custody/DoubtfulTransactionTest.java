@@ -56,7 +56,7 @@ class DoubtfulTransactionTest extends EthereumHarness {
     }
 
     @Test
-    void shouldRememberWhatNoNodeCanTraceAndFindItsDepositWithAnotherNode() throws Exception {
+    void shouldRememberAnUntraceableTransactionAndFindItsDepositWithAnotherNode() throws Exception {
         node.imitate(Quirk.ERIGON_MISSING_TRACES);
         restart("", node.url());
         final String id = payAliceByContract();

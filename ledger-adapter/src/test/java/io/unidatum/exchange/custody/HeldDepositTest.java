@@ -93,7 +93,7 @@ class HeldDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldReleaseWhatIsLeftAfterATokensFee() throws Exception {
+    void shouldReleaseTheRemainderAfterATokensFee() throws Exception {
         final AwkwardToken token = AwkwardToken.install(anvil, EthereumDevnet.TOKEN);
         token.chargeFee(3);
         token.transfer(address(ALICE), HUNDRED);
@@ -121,7 +121,7 @@ class HeldDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldReleaseWhatOnlyOneNodeTraced() throws Exception {
+    void shouldReleaseADepositThatOnlyOneNodeTraced() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             node.imitate(Quirk.TRACE_TIMEOUTS);
             restart("", anvil.url(), node.url());

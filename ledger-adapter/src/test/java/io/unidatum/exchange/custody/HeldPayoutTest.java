@@ -106,7 +106,7 @@ class HeldPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldTellTheCustomerWhyAWithdrawalWaits() throws Exception {
+    void shouldShowTheCustomerWhyAWithdrawalWaits() throws Exception {
         final long unfunded = withdraw(ETH, 100 * ONE, OUTSIDE);
         final long limited = withdraw(USD, 10_001 * ONE, OUTSIDE);
         runUntil(() -> watch.health().toMap().get("waitingWithdrawals"), 2);

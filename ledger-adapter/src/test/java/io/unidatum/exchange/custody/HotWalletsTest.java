@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests transfers between the exchange's own addresses, and their reconciliation. */
 class HotWalletsTest extends PayingHarness {
     @Test
-    void shouldBringDepositsToTheWalletsAndStoreWhatIsTooMuch() throws Exception {
+    void shouldSweepDepositsAndMoveTheExcessToColdStorage() throws Exception {
         anvil.pay(address(ALICE), ether(30));
         anvil.mint(address(BOB), BigInteger.valueOf(5_000_000));
         mineUntil("SELECT count(*) FROM network_deposits WHERE swept_height > 0", "2");
@@ -60,7 +60,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     @Test
-    void shouldNotStoreWhatAWithdrawalWaitsFor() throws Exception {
+    void shouldNotMoveFundsToColdStorageThatAWithdrawalNeeds() throws Exception {
         withdraw(ETH, 75 * ONE, OUTSIDE);
         runUntilItSays("the wallets have too little of it");
         anvil.pay(wallets.get(0), ether(40));
@@ -70,7 +70,7 @@ class HotWalletsTest extends PayingHarness {
 
     /** Simulates a fee-on-transfer or rebasing token. */
     @Test
-    void shouldFindThatATokenHasLessThanItsEventsSay() throws Exception {
+    void shouldDetectATokenBalanceBelowTheSumOfItsEvents() throws Exception {
         anvil.call(
                 "anvil_setStorageAt", EthereumDevnet.TOKEN, slot(wallets.get(0)), "0x%064x".formatted(19_999_000_000L));
         anvil.mine(1);
@@ -92,7 +92,7 @@ class HotWalletsTest extends PayingHarness {
 
     /** Neither wallet can cover the withdrawal, and the one that must supply tokens lacks the gas to send them. */
     @Test
-    void shouldBringTogetherWhatAWithdrawalNeeds() throws Exception {
+    void shouldConsolidateFundsForAWithdrawal() throws Exception {
         withdraw(ETH, 39 * ONE, OUTSIDE);
         mineUntil(STATES, "2");
         assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ether(39));
@@ -109,7 +109,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     @Test
-    void shouldTellWhenTheReserveRunsLow() throws Exception {
+    void shouldReportALowReserve() throws Exception {
         restart("\"reserve_minimum\": 41,");
         runUntilItSays("the reserve for fees is down to 40 ETH: send some to " + wallets.get(0));
         anvil.pay(wallets.get(0), ether(2));
@@ -118,7 +118,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     @Test
-    void shouldFindWhatSomebodyElseHasTaken() throws Exception {
+    void shouldDetectAnUnauthorisedOutflow() throws Exception {
         anvil.call("anvil_impersonateAccount", wallets.get(0));
         anvil.call(
                 "eth_sendTransaction",
@@ -129,7 +129,7 @@ class HotWalletsTest extends PayingHarness {
 
     /** Without traces, ether sent by a contract is not detected. */
     @Test
-    void shouldShowWhatAnAddressHasWithoutADeposit() throws Exception {
+    void shouldReportABalanceWithoutADepositAsSurplus() throws Exception {
         restart("\"traces\": false,");
         anvil.send(null, ETHER, "5f5f5f5f" + "47" + "73" + address(BOB).substring(2) + "5af1");
         runUntil(() -> anvil.balance(address(BOB), false), ETHER);

@@ -52,7 +52,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldLetALargeOneWaitUntilTheNetworkCallsItFinal() throws Exception {
+    void shouldHoldALargeDepositUntilItIsFinal() throws Exception {
         anvil.pay(address(ALICE), ETHER.multiply(BigInteger.valueOf(100)));
         runUntil(STATES, "seen");
         anvil.mine(2);
@@ -63,7 +63,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldLetSmallOnesWaitUntilThereIsEnough() throws Exception {
+    void shouldHoldSmallDepositsUntilTheyReachTheMinimum() throws Exception {
         for (int i = 0; i < 4; i++) {
             anvil.pay(address(ALICE), FINNEY.shiftLeft(2));
         }
@@ -132,7 +132,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** Forges rows by copying a credited deposit with one field changed, or by giving it another asset id. */
     @Test
-    void shouldNotBelievePostgres() throws Exception {
+    void shouldNotCreditDepositsThatOnlyPostgresRecords() throws Exception {
         anvil.pay(address(ALICE), ETHER);
         anvil.mine(3);
         runUntil(STATES, "credited");
@@ -191,7 +191,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** Most nodes cannot trace a block that is an hour old. */
     @Test
-    void shouldCreditWhatANodeCanStillTellOf() throws Exception {
+    void shouldCreditTheDepositsThatAPrunedNodeCanStillReport() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             anvil.pay(address(ALICE), FINNEY);
@@ -212,7 +212,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldReadABlockWhoseTraceIsTooMuchForANode() throws Exception {
+    void shouldReadABlockWhoseTraceIsTooLargeForANode() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie(
@@ -230,7 +230,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** The test node has no validators, so the withdrawal is injected into its response. */
     @Test
-    void shouldCreditWhatAValidatorWithdraws() throws Exception {
+    void shouldCreditAValidatorsWithdrawal() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie(
@@ -245,7 +245,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldTellOfAGapInTheBlocksAndOfAnotherChain() throws Exception {
+    void shouldReportAGapInTheBlocksAndADifferentChain() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
             node.lie("eth_getBlockByNumber", ".*\"number\":\"0x1\".*", "{\"result\":null}");
@@ -283,7 +283,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
-    void shouldCreditNothingByANodeThatStandsStillOrIsStillReading() throws Exception {
+    void shouldCreditNothingFromAStalledOrSyncingNode() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             anvil.pay(address(ALICE), ETHER);
             anvil.mine(3);

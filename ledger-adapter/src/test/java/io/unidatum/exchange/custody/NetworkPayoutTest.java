@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests vault-signed withdrawals on a real node, with injected faults. */
 class NetworkPayoutTest extends PayingHarness {
     @Test
-    void shouldPayWithinAMomentAndEndItWhenThatIsCertain() throws Exception {
+    void shouldPayPromptlyAndCompleteOnceConfirmed() throws Exception {
         final long ether = withdraw(ETH, 3 * ONE, OUTSIDE.toLowerCase(Locale.ROOT));
         withdraw(USD, 1_234_560_000L, OUTSIDE + "on31337");
         runUntil(() -> anvil.balance(OUTSIDE, true), BigInteger.valueOf(12_345_600));
@@ -33,7 +33,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldGiveBackWhatCanNeverBePaid() throws Exception {
+    void shouldRefundAnUnpayableWithdrawal() throws Exception {
         final String greedy = "0x7777777777777777777777777777777777777777";
         // This contract writes twenty storage slots at the sender's expense.
         anvil.call(
@@ -66,7 +66,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** The recipient starts reverting while the payment is pending. The token fails by returning false instead. */
     @Test
-    void shouldGiveBackWhatFailsOnTheChain() throws Exception {
+    void shouldRefundAPayoutThatFailsOnTheChain() throws Exception {
         anvil.call("evm_setAutomine", false);
         withdraw(ETH, ONE, OUTSIDE);
         withdraw(USD, ONE, OUTSIDE);
@@ -80,7 +80,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** Write access to PostgreSQL must not be enough to change an address or amount, or to forge a withdrawal. */
     @Test
-    void shouldPayWhatTheJournalSaysAndNotWhatPostgresSays() throws Exception {
+    void shouldPayAccordingToTheJournalAndNotPostgres() throws Exception {
         final String thief = "0x27b1fdb04752bbc536007a920d24acb045561c26";
         final long id = exchange.requestWithdrawal(ALICE, ETH, ONE, 0, thief);
         tellVault(id, ONE / 2, OUTSIDE);
@@ -94,7 +94,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** A tampered row could assign a signed withdrawal to an asset whose refunds another component handles. */
     @Test
-    void shouldLetNobodyElseGiveBackWhatWasSigned() throws Exception {
+    void shouldRefuseToRefundASignedWithdrawal() throws Exception {
         final long paid = withdraw(ETH, ONE, OUTSIDE);
         runUntil(SENT, "1");
         final long other = withdraw(BTC, ONE, OUTSIDE);
@@ -108,7 +108,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** The recipient reverts at first, and starts accepting while the refund is still pending. */
     @Test
-    void shouldNotPayWhatIsBeingGivenBack() throws Exception {
+    void shouldNotPayAWithdrawalThatIsBeingRefunded() throws Exception {
         runFor(1);
         exchange.away(true);
         anvil.call("anvil_setCode", OUTSIDE, "0x5f5ffd");
@@ -122,7 +122,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldNotGiveBackWhatOneNodeCallsFailed() throws Exception {
+    void shouldNotRefundAPayoutThatOnlyOneNodeReportsAsFailed() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             restart("", liar.url(), anvil.url());
             withdraw(USD, ONE, OUTSIDE);
@@ -136,7 +136,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldSendAgainWhatAReorganisationHasDropped() throws Exception {
+    void shouldResendAPayoutThatAReorganisationHasDropped() throws Exception {
         anvil.mine(3);
         withdraw(ETH, ONE, OUTSIDE);
         runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
@@ -148,7 +148,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldNotCancelWhatTheBooksCallPaidThoughItsBlockIsGone() throws Exception {
+    void shouldNotCancelACompletedPayoutWhoseBlockIsGone() throws Exception {
         anvil.mine(3);
         backUp();
         withdraw(ETH, ONE, OUTSIDE);
@@ -161,7 +161,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldOfferMoreForWhatIsStuckUpToTheLimit() throws Exception {
+    void shouldRaiseTheFeeOfAStuckPayoutUpToTheLimit() throws Exception {
         restart("\"replace_after_s\": 0,");
         anvil.call("evm_setAutomine", false);
         withdraw(ETH, ONE, OUTSIDE);
@@ -245,7 +245,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
-    void shouldStopWithdrawalsAndDepositsApart() throws Exception {
+    void shouldDisableWithdrawalsAndDepositsIndependently() throws Exception {
         restart("\"withdrawals\": false,");
         withdraw(ETH, ONE, OUTSIDE);
         anvil.pay(address(BOB), ETHER);

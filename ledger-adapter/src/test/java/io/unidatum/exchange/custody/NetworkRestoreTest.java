@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that restoring an old backup pays nothing twice, and that later deposits are found. */
 class NetworkRestoreTest extends PayingHarness {
     @Test
-    void shouldFindWhatArrivedSinceAndCreditNothingTwice() throws Exception {
+    void shouldFindDepositsSinceTheBackupAndCreditNothingTwice() throws Exception {
         anvil.pay(address(ALICE), ETHER);
         backUp();
         final long carol = 1_003;
@@ -25,7 +25,7 @@ class NetworkRestoreTest extends PayingHarness {
 
     /** The restored address book is also out of date, so the checks now refuse a withdrawal that was paid. */
     @Test
-    void shouldNeitherPayAgainNorGiveBackWhatWasSigned() throws Exception {
+    void shouldNeitherRepayNorRefundASignedWithdrawal() throws Exception {
         backUp();
         anvil.call("evm_setAutomine", false);
         withdraw(ETH, ONE, OUTSIDE);
@@ -41,7 +41,7 @@ class NetworkRestoreTest extends PayingHarness {
 
     /** The cluster is restored as well, so a paid withdrawal's funds are back in the account. */
     @Test
-    void shouldPayNothingUntilWhatTheBooksHaveForgottenIsTakenOff() throws Exception {
+    void shouldPayNothingUntilForgottenPayoutsAreDebited() throws Exception {
         backUp();
         final long id = withdraw(ETH, 3 * ONE, OUTSIDE);
         mineUntil(STATES, "2");

@@ -84,7 +84,7 @@ class NetworkTrialTest {
             eth_getBlockReceipts | GasPrice":"0x | GasPrice":"0x1 | fees differ from what their senders paid
             eth_chainId | 0x7a69 | 0x1 | is on the chain 1
             """)
-    void shouldRejectANodeThatLacksWhatIsNeeded(
+    void shouldRejectANodeWithoutRequiredFeatures(
             final String method, final String truth, final String lie, final String expected) {
         node.lie(method, truth, lie);
         assertFails(expected, node.url());

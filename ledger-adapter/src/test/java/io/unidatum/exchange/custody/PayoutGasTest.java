@@ -36,7 +36,7 @@ class PayoutGasTest extends PayingHarness {
     }
 
     @Test
-    void shouldRefundWithdrawalsToAddressesThatNobodyOwns() throws Exception {
+    void shouldRefundWithdrawalsToUnownedAddresses() throws Exception {
         withdraw(ETH, ONE, "0x" + "0".repeat(40));
         withdraw(USD, ONE, EthereumDevnet.TOKEN.toLowerCase(Locale.ROOT));
         assertEnded("3 3");

@@ -61,7 +61,7 @@ class RefusedPaymentTest extends PayingHarness {
     }
 
     @Test
-    void shouldHoldAPaymentThatBlocksNobodyUntilTheChainTakesIt() throws Exception {
+    void shouldHoldAPaymentThatBlocksNoOthersUntilTheChainAcceptsIt() throws Exception {
         final long id = withdraw(ETH, ONE, FILTERED);
         runUntil(HELD, "1");
         restart();
@@ -109,7 +109,7 @@ class RefusedPaymentTest extends PayingHarness {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldRefundNobodyIfTheChainRefusesEverythingForAWhile(final boolean doFeesRise) throws Exception {
+    void shouldRefundNothingIfTheChainRefusesEverythingForAWhile(final boolean doFeesRise) throws Exception {
         filter = EVERYTHING;
         for (int i = 0; i < 3; i++) {
             withdraw(ETH, ONE, OUTSIDE);

@@ -115,7 +115,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
-    void shouldNotTakeAnAddressThatCannotBeCheckedForFrozenOrLetItHideALoss() throws Exception {
+    void shouldNotTreatAnUnverifiableAddressAsFrozenOrLetItHideALoss() throws Exception {
         try (FaultyNode node = failingTransfersFrom(() -> wallets.get(0), "this sender is not served")) {
             settings = TestNetwork.settings(List.of(node.url()), usual());
             assertThat(check().text()).contains("this sender is not served").doesNotContain("CLEAN", "are frozen");

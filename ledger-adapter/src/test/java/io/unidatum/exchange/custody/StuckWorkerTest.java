@@ -32,7 +32,7 @@ class StuckWorkerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HEADERS_ONLY", "DRIPS_BODY"})
-    void shouldNotWaitForEverForTheVault(final Mode mode) throws IOException {
+    void shouldNotWaitForeverForTheVault(final Mode mode) throws IOException {
         try (StallingServer server = new StallingServer(mode)) {
             final VaultClient vault = new VaultClient(server.url(), "secret", TIMEOUT);
 

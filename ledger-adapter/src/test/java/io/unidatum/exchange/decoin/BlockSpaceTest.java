@@ -44,7 +44,7 @@ class BlockSpaceTest {
     }
 
     @Test
-    void shouldNeverFillABlockWhateverTheSettingSays() throws Exception {
+    void shouldNeverFillABlockUnderAnySetting() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.trade(1_000, 1_001, 1_900_000);
@@ -60,7 +60,7 @@ class BlockSpaceTest {
     }
 
     @Test
-    void shouldLeaveRoomForWhatOthersHavePending() throws Exception {
+    void shouldLeaveRoomForThePendingTransfersOfOthers() throws Exception {
         final AtomicLong later = new AtomicLong();
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.clock = () -> System.currentTimeMillis() + later.get();
@@ -90,7 +90,7 @@ class BlockSpaceTest {
     }
 
     @Test
-    void shouldNotTakeAnAnswerForFreshThatWaitedThroughAPause() throws Exception {
+    void shouldNotTreatAResponseAsFreshAfterAPause() throws Exception {
         final WalletBook book = new WalletBook(new WalletLayout(CustodyMode.POOLED, 1), List.of());
         final DecoinNodeSurvey survey = new DecoinNodeSurvey(harness.client(), book, 0);
         harness.startAgent(SettlementHarness.fastContext());

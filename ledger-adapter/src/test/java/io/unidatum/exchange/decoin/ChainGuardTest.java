@@ -19,7 +19,7 @@ class ChainGuardTest {
     private static final long FAR_AHEAD = 1_000_000;
 
     @Test
-    void shouldStopForAHeightThatItHadBeforeItWasAskedAndForNoLaterOne() throws Exception {
+    void shouldStopOnlyIfTheNodeIsBelowAHeightSeenBeforeTheQuery() throws Exception {
         try (DecoinDevnet node = DecoinDevnet.launch(SettlementHarness.fastNode());
                 DecoinNodeClient client = new DecoinNodeClient(URI.create(node.url()), Duration.ofSeconds(10))) {
             final ChainGuard guard = new ChainGuard(SettlementHarness.fastContext(), client, 0, Optional.empty());

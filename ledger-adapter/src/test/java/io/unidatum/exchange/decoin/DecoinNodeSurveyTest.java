@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the diagnostics for a node that is not configured as the exchange requires. */
 class DecoinNodeSurveyTest {
     @Test
-    void shouldTellOfANodeThatIsNotAloneAndOfOneWhoseStakeIsTheStockOne() throws Exception {
+    void shouldReportOtherValidatorsAndAnUnraisedStake() throws Exception {
         final DecoinDevnetContext ctx = SettlementHarness.fastNode();
         ctx.raisedStake = false;
         try (SettlementHarness harness = new SettlementHarness(ctx)) {

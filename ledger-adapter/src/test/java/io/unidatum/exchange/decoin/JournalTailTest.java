@@ -46,7 +46,7 @@ class JournalTailTest {
     }
 
     @Test
-    void shouldNotRepeatWhatTheFollowerReadsAgain() {
+    void shouldNotRepeatEventsThatTheFollowerReadsAgain() {
         trade(11);
         tail.onComplete(12);
         assertThat(tail.take(10, 10)).isPresent();

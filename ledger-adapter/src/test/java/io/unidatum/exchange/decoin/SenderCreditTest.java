@@ -26,7 +26,7 @@ class SenderCreditTest {
     }
 
     @Test
-    void shouldDeductWhatWasSpentWhileTheQueryWasUnderWay() {
+    void shouldDeductSpendingWhileTheQueryWasInFlight() {
         assertThat(credit.covers(90, RENEWED_MS)).isTrue();
         credit.spend(30);
         response.complete(90L);

@@ -46,7 +46,7 @@ class SenderQueueTest {
     }
 
     @Test
-    void shouldPostAllThatAProcessLeftAfterOnePeriodOfDoubt() {
+    void shouldPostAllLeftoverTransfersAfterOnePeriodOfDoubt() {
         final List<OpenTransfer> left = left();
         queue.recover(left);
         while (nowMs < START_MS + IN_DOUBT_MS) {
@@ -62,7 +62,7 @@ class SenderQueueTest {
     }
 
     @Test
-    void shouldBeginThePeriodAnewWhileTheNodeIsNotTrusted() {
+    void shouldRestartThePeriodWhileTheNodeIsNotTrusted() {
         queue.recover(left());
         while (nowMs < START_MS + IN_DOUBT_MS) {
             queue.restartDoubtPeriod(nowMs);

@@ -134,7 +134,7 @@ class SettlementCrashTest {
     }
 
     @Test
-    void shouldFindOutByIdWhatALostAnswerMeant() throws Exception {
+    void shouldResolveALostResponseByTheTransfersId() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         final long before = harness.number("SELECT count(*) FROM settlement_transfers");
@@ -146,7 +146,7 @@ class SettlementCrashTest {
     }
 
     @Test
-    void shouldPostAgainOnlyWhatTheNodeDoesNotKnow() throws Exception {
+    void shouldRepostOnlyTransfersThatTheNodeDoesNotKnow() throws Exception {
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.requestTimeoutMs = 100;
         harness.startAgent(ctx);
@@ -162,7 +162,7 @@ class SettlementCrashTest {
     }
 
     @Test
-    void shouldMakeGoodInALaterWindowWhatTheNodeRefuses() throws Exception {
+    void shouldSettleRefusedTransfersInALaterWindow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.node().faults().post(Fault.REFUSE);

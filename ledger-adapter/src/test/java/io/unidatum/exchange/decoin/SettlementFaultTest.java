@@ -104,7 +104,7 @@ class SettlementFaultTest {
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
     @Slow
-    void shouldStopOnARestartFromGenesisAndBeginAgainWhenTold(final CustodyMode custody) throws Exception {
+    void shouldStopOnARestartFromGenesisAndResumeOnCommand(final CustodyMode custody) throws Exception {
         start(custody);
         trade(5);
         harness.runUntilSettled();
@@ -120,7 +120,7 @@ class SettlementFaultTest {
     }
 
     @Test
-    void shouldTellOfAJamThatOnlyANewChainMends() throws Exception {
+    void shouldReportAJamAndRecoverOnANewChain() throws Exception {
         start(CustodyMode.POOLED);
         harness.node().faults().jam();
         trade(5);

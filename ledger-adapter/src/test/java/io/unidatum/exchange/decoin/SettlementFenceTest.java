@@ -30,7 +30,7 @@ class SettlementFenceTest {
     private Path folder;
 
     @Test
-    void shouldPostNothingAfterAnotherOneHasTakenOver() throws Exception {
+    void shouldPostNothingAfterAnotherAdapterHasTakenOver() throws Exception {
         try (SettlementHarness harness = new SettlementHarness(SettlementHarness.fastNode());
                 DecoinGate gate = gate(harness)) {
             final Terms first = term(harness, 1);
@@ -122,7 +122,7 @@ class SettlementFenceTest {
     }
 
     @Test
-    void shouldWaitWhileTheGateIsAwayAndGoOnWhenItIsBack() throws Exception {
+    void shouldWaitWhileTheGateIsAwayAndContinueWhenItIsBack() throws Exception {
         try (SettlementHarness harness = new SettlementHarness(SettlementHarness.fastNode())) {
             DecoinGate gate = gate(harness);
             final int port = gate.port();

@@ -39,7 +39,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldWaitForANodeThatIsGoneAndGoOnWhenItIsBack() throws Exception {
+    void shouldWaitForANodeThatIsGoneAndContinueWhenItIsBack() throws Exception {
         harness.close();
         final DecoinDevnetContext ctx = SettlementHarness.fastNode();
         ctx.dataFile = folder.resolve("chain");
@@ -83,7 +83,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldStopOnAChainThatBeganAgainAndStartOverWhenToldSo() throws Exception {
+    void shouldStopOnARestartedChainAndStartOverOnCommand() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.trade(1_000, 1_001, 100);
@@ -124,7 +124,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldStopWhenWhatWasAcceptedIsLostAndPostItAgainWhenTold() throws Exception {
+    void shouldStopWhenAcceptedTransfersAreLostAndRepostThemOnCommand() throws Exception {
         harness.close();
         harness = new SettlementHarness(SettlementHarness.fastNode());
         harness.deposit(1_000, 1_000);
@@ -143,7 +143,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldNotTakeTheOldChainForANewOne() throws Exception {
+    void shouldNotMistakeTheOldChainForANewOne() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.execute("UPDATE settlement_control SET stopped_at = now(), stop_reason = 'a drill'");
@@ -157,7 +157,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldStopWhenSomebodyElseSpends() throws Exception {
+    void shouldStopOnAnUnauthorisedSpend() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.spendBehindTheBack(new KeyPath(KeyPath.Branch.CUSTODY, 0), harness.address(1), 10, 500);
@@ -239,7 +239,7 @@ class SettlementNodeTest {
     }
 
     @Test
-    void shouldTellWhatIsMissingBeforeItStarts() {
+    void shouldReportMissingSettingsBeforeItStarts() {
         final Settlement settlement = new Settlement(SettlementHarness.fastContext());
         assertThat(String.valueOf(settlement.health().toMap().get("message"))).contains("set DECOIN_NODE_URL");
         settlement.start(harness.dataSource());

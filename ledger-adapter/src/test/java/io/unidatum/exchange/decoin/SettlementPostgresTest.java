@@ -37,18 +37,18 @@ class SettlementPostgresTest {
 
     @Test
     @Slow
-    void shouldGoOnFromTheRecordsWhenACommitFails() throws Exception {
+    void shouldContinueFromTheRecordsWhenACommitFails() throws Exception {
         shouldSurviveFailingCommits(false);
     }
 
     @Test
-    void shouldGoOnFromTheRecordsWhenTheAnswerToACommitIsLost() throws Exception {
+    void shouldContinueFromTheRecordsWhenTheAnswerToACommitIsLost() throws Exception {
         shouldSurviveFailingCommits(true);
     }
 
     /** Only a transaction that writes waits for a synchronous standby at its commit. */
     @Test
-    void shouldWriteBeforeItActsUponWhatItHasRead() throws Exception {
+    void shouldWriteToTheDatabaseBeforeActingOnItsRecords() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
         harness.crash();

@@ -188,7 +188,7 @@ class SettlementTest {
     }
 
     @Test
-    void shouldSayWhatToSendWhenWalletsAreShortAndCountWhatArrivesOnce() throws Exception {
+    void shouldReportAShortageAndCountTheTopUpOnce() throws Exception {
         harness.deposit(1_001, 700);
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.developmentFunding = false;

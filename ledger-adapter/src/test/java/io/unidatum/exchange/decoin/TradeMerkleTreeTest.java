@@ -16,7 +16,7 @@ class TradeMerkleTreeTest {
     }
 
     @Test
-    void shouldGiveTheRootThatTheDefinitionGives() throws Exception {
+    void shouldMatchTheReferenceRoot() throws Exception {
         final TradeMerkleTree tree = new TradeMerkleTree();
         final List<String> trades = new ArrayList<>();
         for (int i = 1; i <= 130; i++) {

@@ -83,7 +83,7 @@ class TradeProofTest {
     }
 
     @Test
-    void shouldSayThatATradeNettedOutOrIsUnknown() throws Exception {
+    void shouldReportANettedOrUnknownTrade() throws Exception {
         try (SettlementHarness harness = new SettlementHarness(SettlementHarness.fastNode())) {
             harness.deposit(1_001, 10);
             harness.deposit(1_009, 10);

@@ -24,13 +24,13 @@ class TransferPlannerTest {
     }
 
     @Test
-    void shouldPlanNothingWhenAllIsRight() {
+    void shouldPlanNothingWhenTheWalletsAreBalanced() {
         assertThat(TransferPlanner.plan(List.of(custody(0, 5, 5), clearing(0, 3)), 3, UNLIMITED, true))
                 .isEmpty();
     }
 
     @Test
-    void shouldBridgeByClearingWhatIsNotConfirmedYet() {
+    void shouldBridgeUnconfirmedFundsFromClearing() {
         final List<Position> positions =
                 List.of(new Position(0, false, 50, 100, 0), custody(1, 150, 100), clearing(0, 80));
         assertThat(TransferPlanner.plan(positions, 80, UNLIMITED, false)).containsExactly(new Move(CLEARING, 1, 50));
@@ -45,7 +45,7 @@ class TransferPlannerTest {
     }
 
     @Test
-    void shouldFundWhatIsMissingOnADevelopmentNodeOnly() {
+    void shouldFundAShortageOnlyOnADevelopmentNode() {
         final List<Position> positions = List.of(custody(0, 100, 0), custody(1, 5, 10), clearing(0, 0));
         assertThat(TransferPlanner.plan(positions, 20, UNLIMITED, false)).containsExactly(new Move(1, 0, 5));
         assertThat(TransferPlanner.plan(positions, 20, UNLIMITED, true))
@@ -64,13 +64,13 @@ class TransferPlannerTest {
     }
 
     @Test
-    void shouldKeepItsPromisesForAnyWallets() {
+    void shouldKeepItsInvariantsForRandomWallets() {
         for (int seed = 0; seed < 2_000; seed++) {
-            shouldKeepItsPromises(new Random(seed));
+            shouldKeepItsInvariants(new Random(seed));
         }
     }
 
-    private static void shouldKeepItsPromises(final Random random) {
+    private static void shouldKeepItsInvariants(final Random random) {
         final List<Position> positions = new ArrayList<>();
         final int wallets = 1 + random.nextInt(8);
         for (int i = 0; i < wallets; i++) {

@@ -32,7 +32,7 @@ class WindowPaceTest {
     }
 
     @Test
-    void shouldNotTakeAClockThatWasSetBackForASlowCommit() {
+    void shouldNotMistakeAClockThatWasSetBackForASlowCommit() {
         store(200, 200, -60_000);
 
         assertThat(pace.minWindowMs()).isZero();

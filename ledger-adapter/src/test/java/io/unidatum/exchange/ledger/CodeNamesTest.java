@@ -24,7 +24,7 @@ class CodeNamesTest {
     private final TestPostgres postgres = TestPostgres.shared();
 
     @Test
-    void shouldHaveAWordForEveryCodeInTheTables() throws SQLException {
+    void shouldNameEveryCodeInTheTables() throws SQLException {
         final String database = postgres.createDatabase();
 
         assertWords(database, "side_name", Side.values(), Side::value);

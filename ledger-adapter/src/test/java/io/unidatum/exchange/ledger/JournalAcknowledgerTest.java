@@ -19,7 +19,7 @@ class JournalAcknowledgerTest {
             new JournalAcknowledger(cluster, () -> state, () -> isVerified, () -> nowNs);
 
     @Test
-    void shouldSayWhereItStandsOnceItWritesAndAgainWhenMuchWasWritten() {
+    void shouldAcknowledgeTheFirstCommitAndThenEachLargeAdvance() {
         acknowledger.doWork();
         assertThat(cluster.told).isEmpty();
         committed(10, 1_000);
@@ -34,7 +34,7 @@ class JournalAcknowledgerTest {
     }
 
     @Test
-    void shouldSayLittleAfterAWhileButNotBecauseOfItsOwnWord() {
+    void shouldAcknowledgeASmallAdvanceAfterADelayButNotItsOwnEvent() {
         committed(10, 1_000);
         cluster.eventSequence = 11;
         acknowledger.doWork();
@@ -52,7 +52,7 @@ class JournalAcknowledgerTest {
     }
 
     @Test
-    void shouldSayNothingOfAJournalThatIsNotTheOneItsRowsComeFrom() {
+    void shouldNotAcknowledgeAnUnverifiedJournal() {
         isVerified = false;
         committed(10, 1_000);
         acknowledger.doWork();
@@ -63,14 +63,14 @@ class JournalAcknowledgerTest {
     }
 
     @Test
-    void shouldSayNothingOfWhatAnotherAdapterWrites() {
+    void shouldNotAcknowledgeAsAStandby() {
         state = new WriterState(WriterState.Role.STANDBY, new JournalPoint(10, 1_000, 1), 0, "", 0, 0, 0, 0, 0);
         acknowledger.doWork();
         assertThat(cluster.told).isEmpty();
     }
 
     @Test
-    void shouldGoBackAtOnceWithADatabaseThatWasRestored() {
+    void shouldAcknowledgeALowerPositionAtOnceAfterARestore() {
         committed(30, 300_000);
         acknowledger.doWork();
         committed(10, 1_000);
@@ -79,7 +79,7 @@ class JournalAcknowledgerTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongAndTryAgainLater() {
+    void shouldReportAFailureAndRetryLater() {
         cluster.reason = RejectReason.UNKNOWN_CONSUMER;
         committed(10, 1_000);
         acknowledger.doWork();

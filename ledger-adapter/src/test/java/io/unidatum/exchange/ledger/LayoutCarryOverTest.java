@@ -87,7 +87,7 @@ class LayoutCarryOverTest {
     }
 
     @Test
-    void shouldRefuseAndNameWhatItCannotCarryOver() throws SQLException {
+    void shouldRefuseAndNameObjectsThatItCannotCarryOver() throws SQLException {
         assertThat(obstacles()).isEmpty();
         final String leaf = postgres.query(database, "SELECT tableoid::regclass FROM orders LIMIT 1")
                 .get(0);

@@ -77,7 +77,7 @@ class LedgerAdapterTest {
     }
 
     @Test
-    void shouldWaitForPostgresAndSayWhatIsMissing() throws Exception {
+    void shouldWaitForPostgresAndReportThatItIsMissing() throws Exception {
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, "not_there_yet"))) {
             await().atMost(DEADLINE)
                     .until(() ->
@@ -161,7 +161,7 @@ class LedgerAdapterTest {
     }
 
     @Test
-    void shouldReportWhatStopsItAndChangeNothing() throws Exception {
+    void shouldReportAFatalErrorAndChangeNothing() throws Exception {
         exchange.run(100);
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, database))) {
             awaitWritten(adapter);

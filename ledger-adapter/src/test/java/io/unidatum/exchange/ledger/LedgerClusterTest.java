@@ -60,7 +60,7 @@ class LedgerClusterTest {
     }
 
     @Test
-    void shouldTellTheClusterHowFarTheRowsReach() throws SQLException {
+    void shouldAcknowledgeItsPositionToTheCluster() throws SQLException {
         final String database = postgres.createDatabase();
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
             cluster.bootstrap(ACCOUNTS);
@@ -84,7 +84,7 @@ class LedgerClusterTest {
     }
 
     @Test
-    void shouldStartPayoutsOnlyIfTheLeaderHasWhatTheDatabaseHas() throws Exception {
+    void shouldStartPayoutsOnlyIfTheLeaderHasEveryEventInTheDatabase() throws Exception {
         final String database = postgres.createDatabase();
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
             cluster.bootstrap(ACCOUNTS);

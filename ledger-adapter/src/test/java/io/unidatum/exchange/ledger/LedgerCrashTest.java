@@ -135,7 +135,7 @@ class LedgerCrashTest {
     }
 
     @Test
-    void shouldStandByWhileAnotherAdapterWritesAndGoOnWhenItEnds() throws SQLException {
+    void shouldStandByWhileAnotherAdapterWritesAndContinueWhenItEnds() throws SQLException {
         market.trade(20);
         try (StepwiseLedger second =
                 new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
@@ -154,7 +154,7 @@ class LedgerCrashTest {
     }
 
     @Test
-    void shouldWriteAgainWhatARestoredBackupDoesNotHave() throws SQLException {
+    void shouldRewriteRowsThatARestoredBackupLacks() throws SQLException {
         market.trade(20);
         final String backup = database + "_backup";
         try (StepwiseLedger ledger =
@@ -177,7 +177,7 @@ class LedgerCrashTest {
     }
 
     @Test
-    void shouldStopOverADatabaseOfAnotherJournal() throws SQLException {
+    void shouldStopOnADatabaseOfAnotherJournal() throws SQLException {
         market.trade(20);
         catchUp();
         final ScriptedMarket other = new ScriptedMarket();
@@ -206,7 +206,7 @@ class LedgerCrashTest {
     }
 
     @Test
-    void shouldStopOverRowsThatSomebodyTookAway() throws SQLException {
+    void shouldStopWhenRowsHaveBeenDeleted() throws SQLException {
         market.trade(20);
         catchUp();
         postgres.execute(database, "DELETE FROM orders");
@@ -219,7 +219,7 @@ class LedgerCrashTest {
     }
 
     @Test
-    void shouldRefuseToChangeWhatIsWrittenOnce() throws SQLException {
+    void shouldRefuseToChangeAppendOnlyTables() throws SQLException {
         market.trade(20);
         catchUp();
         for (final String table : List.of("trades", "ledger_entries", "deposits", "admin_audit")) {

@@ -30,7 +30,7 @@ class LedgerFaultTest {
 
     /** Raises PostgreSQL's own disk-full error in the middle of a batch. */
     @Test
-    void shouldWaitWhileTheDiskIsFullAndGoOnWhenThereIsRoom() throws Exception {
+    void shouldWaitWhileTheDiskIsFullAndContinueWhenThereIsRoom() throws Exception {
         final String database = openWithRows(postgres);
         final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = 100;
@@ -58,7 +58,7 @@ class LedgerFaultTest {
 
     @Test
     @Slow
-    void shouldSayThatPostgresIsSlowAndCatchUp() throws Exception {
+    void shouldReportSlowPostgresAndCatchUp() throws Exception {
         final String database = openWithRows(postgres);
         final LedgerContext ctx = LedgerContexts.of(postgres, database);
         ctx.maxBatchRows = 100;
@@ -81,7 +81,7 @@ class LedgerFaultTest {
 
     @Test
     @Slow
-    void shouldGoOnAtTheReplicaWithEverythingThatWasAcknowledged() throws Exception {
+    void shouldContinueAtTheReplicaWithEverythingThatWasAcknowledged() throws Exception {
         try (TestPostgres primary = TestPostgres.own();
                 TestPostgres replica = primary.synchronousReplica()) {
             final String database = openWithRows(primary);

@@ -57,7 +57,7 @@ class LedgerFenceTest {
     }
 
     @Test
-    void shouldReadAheadWhileItStandsByAndGoOnWithoutReadingAnew() throws SQLException {
+    void shouldReadAheadAsAStandbyAndTakeOverWithoutRereading() throws SQLException {
         try (StepwiseLedger standby = ledger(60_000, WriteStep.Listener.NONE)) {
             try (StepwiseLedger active = ledger(60_000, WriteStep.Listener.NONE)) {
                 active.catchUp(journal);

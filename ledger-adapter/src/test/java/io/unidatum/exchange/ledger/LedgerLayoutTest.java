@@ -91,7 +91,7 @@ class LedgerLayoutTest {
     }
 
     @Test
-    void shouldNumberEntriesAlikeWhateverIsZeroAndWhoeverTrades() throws SQLException {
+    void shouldNumberEntriesAlikeForAnyZeroAmountsAndParties() throws SQLException {
         openMarket();
         long tradeId = 0;
         for (final Side takerSide : List.of(Side.BUY, Side.SELL)) {

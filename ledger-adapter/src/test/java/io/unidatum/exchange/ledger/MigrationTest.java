@@ -91,7 +91,7 @@ class MigrationTest {
     }
 
     @Test
-    void shouldGoOnWritingWhereTheRowsOfBeforeEnd() throws SQLException {
+    void shouldContinueWritingAfterTheExistingRows() throws SQLException {
         final ScriptedMarket market = new ScriptedMarket();
         market.open();
         market.trade(50);
@@ -150,7 +150,7 @@ class MigrationTest {
     }
 
     @Test
-    void shouldHaveCandlesOfEveryLengthOfWhatWasBefore() throws SQLException {
+    void shouldBuildCandlesOfEveryLengthFromExistingRows() throws SQLException {
         final String old = postgres.createEmptyDatabase();
         postgres.migrate(old, "60");
         postgres.execute(

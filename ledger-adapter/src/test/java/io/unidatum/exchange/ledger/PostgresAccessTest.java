@@ -65,7 +65,7 @@ class PostgresAccessTest {
     }
 
     @Test
-    void shouldSayOfEachServerWhatIsWrong() {
+    void shouldReportTheErrorOfEachServer() {
         assertThatThrownBy(() -> PostgresAccess.direct(context(1)).getConnection())
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining(":" + dead.getLocalPort() + ": ")

@@ -115,7 +115,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldSayWhatToDoAboutTablesOfAnotherVersion() throws SQLException {
+    void shouldExplainTablesOfAnotherVersion() throws SQLException {
         tamper("ALTER TABLE balances RENAME COLUMN held TO blocked");
 
         final Report report = complete();
@@ -137,7 +137,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldFindThatARowHoldsAnotherPartThanTheStateMachine() throws SQLException {
+    void shouldFindAHeldAmountThatDiffersFromTheStateMachine() throws SQLException {
         tamper("UPDATE balances SET available = 610, held = 0 WHERE account_id = 1001 AND asset_id = 1");
 
         assertFound(complete(), "account 1001 DEC available", 600, 610);
@@ -154,7 +154,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldFindADoubledEntry() throws SQLException {
+    void shouldFindADuplicatedEntry() throws SQLException {
         tamper("INSERT INTO ledger_entries SELECT sequence, account_id, amount, booked_at, asset_id, 9, kind"
                 + " FROM ledger_entries WHERE sequence = 2 AND entry = 1");
 
@@ -165,7 +165,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldFindALostEventAlthoughWhatIsLeftSumsToZero() throws SQLException {
+    void shouldFindALostEventAlthoughTheRestSumsToZero() throws SQLException {
         tamper("DELETE FROM ledger_entries WHERE sequence = 5");
 
         final Report report = complete();
@@ -216,7 +216,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldFindThatTheWalletsHoldLessThanTheBooks() throws SQLException {
+    void shouldFindThatTheWalletsHoldLessThanTheLedger() throws SQLException {
         tamper("UPDATE settlement_wallets SET confirmed = 890 WHERE wallet_id = 0");
         chain.put(CUSTODY, 890L);
 
@@ -224,7 +224,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldAllowForTransfersUnderWay() throws SQLException {
+    void shouldAllowForTransfersInFlight() throws SQLException {
         tamper("UPDATE settlement_transfers SET state = 'pending' WHERE transfer_id = 2;"
                 + " UPDATE settlement_wallets SET confirmed = 850 WHERE wallet_id = 0;"
                 + " UPDATE settlement_wallets SET confirmed = 150 WHERE wallet_id = 1000");
@@ -237,7 +237,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldAddUpOnlyWhatCameBehindTheCheckpointsOfACleanRun() throws SQLException {
+    void shouldSumOnlyEntriesAfterTheCheckpointsOfACleanRun() throws SQLException {
         assertThat(new Reconciler(this::page, dataSource(), client, List.of())
                         .run(true, true)
                         .isClean())
@@ -274,7 +274,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void shouldSayWhyItCouldNotBeFinished() {
+    void shouldReportWhyARunCouldNotFinish() {
         node.stop(0);
 
         final Report report = complete();

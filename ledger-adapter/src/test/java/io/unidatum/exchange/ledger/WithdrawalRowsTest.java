@@ -42,7 +42,7 @@ class WithdrawalRowsTest {
     }
 
     @Test
-    void shouldMakePartitionsAheadAndWhereverTheClustersTimeComesTo() throws SQLException {
+    void shouldCreatePartitionsAheadAndAfterAJumpInClusterTime() throws SQLException {
         final ScriptedMarket market = new ScriptedMarket();
         market.open();
         market.trade(5);
@@ -117,7 +117,7 @@ class WithdrawalRowsTest {
     }
 
     @Test
-    void shouldRecordWhoHoldsTheJournalAndWhatDisksHave() throws SQLException {
+    void shouldRecordJournalConsumersAndDiskSpace() throws SQLException {
         final ScriptedMarket market = new ScriptedMarket();
         market.open();
         final JournalScript script = market.script();

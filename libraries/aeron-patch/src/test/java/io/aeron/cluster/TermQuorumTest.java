@@ -39,7 +39,7 @@ class TermQuorumTest {
     }
 
     @Test
-    void shouldNotTakeRepeatedReportsOfTheInheritedLogForAConfirmation() {
+    void shouldNotMistakeRepeatedReportsOfTheInheritedLogForAConfirmation() {
         final TermQuorum quorum = quorumOf(3);
 
         for (int i = 0; i < 100; i++) {

@@ -161,7 +161,7 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
-    void saysNothingOfThePastBeforeItIsLive() {
+    void sendsNoPastUpdatesBeforeItIsLive() {
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
             for (int i = 0; i < 2_000; i++) {
                 deliver(model.randomCommand(random));
@@ -177,7 +177,7 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
-    void receiverThatStandsStillHoldsUpNobodyAndLosesNoUpdateWhenItGoesOn() {
+    void stalledReceiverBlocksNoOthersAndLosesNoUpdate() {
         feed.goLive(System.nanoTime());
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
             until(receiver, () -> receiver.book(1).sequence() >= 0);

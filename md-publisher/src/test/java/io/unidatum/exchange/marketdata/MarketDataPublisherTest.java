@@ -76,7 +76,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
-    void publishesWhatTheOrdersSayToTheFeedAndToRedis() {
+    void publishesBooksAndTradesToFeedAndToRedis() {
         trade(200);
         awaitPublished();
         final JournalOracle oracle = oracle();
@@ -90,7 +90,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
-    void goesOnWithoutRedisAndWritesEverythingAnewAfterItsReturn() {
+    void continuesWithoutRedisAndRewritesEverythingAfterItsReturn() {
         trade(50);
         awaitPublished();
         redis.stop();
@@ -108,7 +108,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
-    void tellsSubscribersOfRedisWhatHappens() {
+    void sendsUpdatesToSubscribersOfRedis() {
         final List<String> channels = new ArrayList<>();
         final AtomicBoolean seen = new AtomicBoolean();
         try (var pubSub = redis.client().connectPubSub()) {
@@ -182,7 +182,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
-    void letsOneOfTwoPublishersWriteToRedisAndTellsOfEachTradeOnceWhenTheOtherTakesOver() throws IOException {
+    void letsOneOfTwoPublishersWriteToRedisAndSendsEachTradeOnceDuringATakeover() throws IOException {
         final List<Long> told = new CopyOnWriteArrayList<>();
         try (var pubSub = redis.client().connectPubSub();
                 MarketDataPublisher standby = launch(FreePorts.basePort(1))) {

@@ -80,7 +80,7 @@ class MarketsPropertyTest {
     }
 
     @Test
-    void booksFromAnImageAndTradesFromTheStartComeToTheSame() {
+    void booksFromAnImageAndTradesFromTheStartMatchTheModel() {
         Property.tries(40).check(seeds(), seed -> {
             final Random random = new Random(seed);
             final ModelExchange model = new ModelExchange(new EventScript());

@@ -93,7 +93,7 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
-    void loadsWhatItKept() {
+    void loadsTheStoredMarkets() {
         trade(2, 1, 100);
         trade(3, 2, 103);
         write(true);
@@ -141,7 +141,7 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
-    void healsKeysThatSomebodyElseHasSpoilt() {
+    void repairsCorruptedKeys() {
         redis.commands().set("md:trades:DEC/USD", "spoilt");
         redis.commands().lpush("md:minutes:DEC/USD", "spoilt");
         trade(2, 1, 100);
@@ -150,7 +150,7 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
-    void saysSoWhenRedisDoesNotTakeAWrite() {
+    void throwsWhenRedisRefusesAWrite() {
         write(true);
         redis.commands().set("md:minutes:DEC/USD", "spoilt");
         trade(2, 1, 100);
@@ -262,7 +262,7 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
-    void replacesAWriterThatStandsStillButTakesNoPlaceFromWhichItWouldStepBack() {
+    void replacesAStalledWriterButNeverFromAnEarlierSequence() {
         write(true);
         final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(context.takeOverMs);
         try (RedisStore standby = RedisStore.connect(context)) {

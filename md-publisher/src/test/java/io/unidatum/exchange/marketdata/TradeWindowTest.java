@@ -19,7 +19,7 @@ class TradeWindowTest {
     }
 
     @Test
-    void sumsUpWhatHappenedWithin24Hours() {
+    void sumsUpTheTradesOf24Hours() {
         window.onTrade(START_NS, 100, 1, 100);
         window.onTrade(START_NS + 1, 90, 2, 180);
         window.onTrade(START_NS + 5 * MINUTE_NS, 120, 3, 360);

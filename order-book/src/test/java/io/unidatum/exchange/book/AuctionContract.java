@@ -60,7 +60,7 @@ abstract class AuctionContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldRefillAnIcebergInAnAuctionOnceWhatItShowedIsUsedUp() {
+    void shouldRefillAnIcebergInAnAuctionOnceItsDisplayedPartIsUsedUp() {
         book.collect();
         book.submit(terms.limit(1, BUY, 100, 9).display(3));
         buy(2, 100, 2);

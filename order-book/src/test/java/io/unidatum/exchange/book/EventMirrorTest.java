@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the events alone suffice to rebuild the book, including its order priority. */
 class EventMirrorTest {
     @Test
-    void shouldTellEverythingByEvents() {
+    void shouldAllowTheBookToBeRebuiltFromEvents() {
         Property.tries(200).check(BookCommands.nearTheTouch(), commands -> {
             final Mirror mirror = new Mirror();
             final PooledOrderBook book = new PooledOrderBook(mirror);

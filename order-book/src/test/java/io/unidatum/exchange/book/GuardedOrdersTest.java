@@ -25,7 +25,7 @@ class GuardedOrdersTest {
     record Maker(long price, long quantity, long display, int owner, boolean guarded, BookSide side) {}
 
     @Test
-    void shouldFillWhatItSaysIsFillable() {
+    void shouldFillExactlyTheEstimatedQuantity() {
         Property.tries(1000).check(inputs -> {
             final List<Maker> makers = inputs.draw("makers", makers());
             final List<Long> positions = inputs.draw("positions", positions());

@@ -92,7 +92,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldCancelWhatAMarketOrderFindsNoLiquidityFor() {
+    void shouldCancelAMarketOrdersRemainderWithoutLiquidity() {
         buy(1, 100, 2);
         events.take();
         book.submit(terms.market(2, SELL, 90, 5));
@@ -195,7 +195,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldRejectWhatIsNotAboveZero() {
+    void shouldRejectNonPositivePricesAndQuantities() {
         buy(1, 0, 5);
         buy(2, -1, 5);
         buy(3, 100, 0);
@@ -231,7 +231,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldRejectWhatWouldOverflowTheSide() {
+    void shouldRejectAnOrderThatWouldOverflowTheSide() {
         buy(1, 100, Long.MAX_VALUE - 1);
         buy(2, 99, 1);
         events.take();
@@ -311,7 +311,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldShowWhatIsLeftOfAnIcebergThatTraded() {
+    void shouldShowTheRemainderOfAnIcebergThatTraded() {
         sell(1, 100, 8);
         events.take();
         book.submit(terms.limit(2, BUY, 100, 10).display(3));
@@ -386,7 +386,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldKillWhatASelfTradeWouldStop() {
+    void shouldKillAFillOrKillOrderThatASelfTradeWouldStop() {
         book.submit(terms.limit(1, SELL, 100, 9).display(2));
         own(2, SELL, 100, 1);
         sell(3, 100, 9);
@@ -417,7 +417,7 @@ abstract class OrderBookContract extends OrderBookFixture {
     }
 
     @Test
-    void shouldDoWhatTheDocumentationShows() {
+    void shouldRunTheDocumentedExample() {
         sell(1, 10_000, 5);
         buy(2, 10_001, 3);
         book.submit(terms.limit(3, BUY, 9_999, 100).display(10).owner(7));

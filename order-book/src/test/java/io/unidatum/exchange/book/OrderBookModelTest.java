@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 /** Checks that the optimised book emits the same events as the reference book for random commands. */
 class OrderBookModelTest {
     @Test
-    void shouldDoWhatTheReferenceDoesNearTheTouch() {
+    void shouldMatchTheReferenceNearTheTouch() {
         Property.tries(300).check(BookCommands.nearTheTouch(), OrderBookModelTest::compare);
     }
 
     @Test
-    void shouldDoWhatTheReferenceDoesOverAllPrices() {
+    void shouldMatchTheReferenceOverAllPrices() {
         Property.tries(150).check(BookCommands.overAllPrices(), OrderBookModelTest::compare);
     }
 

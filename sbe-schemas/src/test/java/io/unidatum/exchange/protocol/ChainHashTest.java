@@ -19,7 +19,7 @@ class ChainHashTest {
     }
 
     @Test
-    void shouldStayAsItIsForEver() {
+    void shouldMatchThePinnedValues() {
         // Computed by an independent implementation with arbitrary-precision integers.
         assertEquals(0x9ab5c74f5db0feebL, ChainHash.extend(ChainHash.INITIAL, buffer, 0, 100));
         assertEquals(0x8e93246f7eb320aaL, ChainHash.extend(1, buffer, 3, 7));
@@ -41,7 +41,7 @@ class ChainHashTest {
     }
 
     @Test
-    void shouldDependOnWhatCameBefore() {
+    void shouldDependOnThePreviousHash() {
         assertNotEquals(ChainHash.extend(1, buffer, 0, 32), ChainHash.extend(2, buffer, 0, 32));
     }
 

@@ -71,7 +71,7 @@ class CodecRoundTripTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void shouldComeOutAsItWentIn(final Declared declared) throws Exception {
+    void shouldDecodeTheEncodedValues(final Declared declared) throws Exception {
         final Random random = new Random(declared.templateId());
         for (int round = 0; round < ROUNDS; round++) {
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
@@ -94,7 +94,7 @@ class CodecRoundTripTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void shouldSayInItsHeaderWhatItIs(final Declared declared) throws Exception {
+    void shouldIdentifyTheMessageInItsHeader(final Declared declared) throws Exception {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
         final MessageEncoderFlyweight encoder = declared.codec("Encoder", MessageEncoderFlyweight.class);
         encoder.getClass()

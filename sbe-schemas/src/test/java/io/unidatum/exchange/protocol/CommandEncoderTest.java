@@ -30,7 +30,7 @@ class CommandEncoderTest {
             .validUntil(6);
 
     @Test
-    void shouldEncodeACancelOverWhatWasThere() {
+    void shouldEncodeACancelIntoADirtyBuffer() {
         Arrays.fill(bytes, (byte) 0x55);
         commands.cancelOrder().clientOrderId("mine");
         final ByteBuffer expected = message(92, 11);

@@ -29,13 +29,13 @@ class Decimal8Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.000000001", "92233720368.54775808", "1e400000000", "1e-400000000"})
-    void shouldRefuseWhatDoesNotFit(final String text) {
+    void shouldRefuseValuesThatDoNotFit(final String text) {
         assertThrows(ArithmeticException.class, () -> Decimal8.parse(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "1,5", "NaN", "Infinity", "0x10", "11111111111111111111111111111111111111111"})
-    void shouldRefuseWhatIsNoNumber(final String text) {
+    void shouldRefuseMalformedNumbers(final String text) {
         assertThrows(NumberFormatException.class, () -> Decimal8.parse(text));
     }
 

@@ -20,7 +20,7 @@ class EventReaderTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void shouldTellOfEveryEventOfTheSchema() throws IOException {
+    void shouldDispatchEveryEventOfTheSchema() throws IOException {
         final Map<Integer, String> events = SchemaMessages.of("events.xml");
         events.remove(JournalFrameDecoder.TEMPLATE_ID);
 
@@ -30,14 +30,14 @@ class EventReaderTest {
     }
 
     @Test
-    void shouldTellOfAnEventByItsOwnMethod() {
+    void shouldDispatchAnEventToItsOwnMethod() {
         buffer.putLong(TradeDecoder.tradeIdEncodingOffset(), 42);
         reader.read(TradeDecoder.TEMPLATE_ID, buffer, 0, TradeDecoder.BLOCK_LENGTH, 0, listener());
         assertEquals(List.of("trade 42"), new ArrayList<>(heard.subList(0, 1)));
     }
 
     @Test
-    void shouldPassOverALaterEvent() {
+    void shouldSkipALaterEvent() {
         assertFalse(reader.read(9_999, buffer, 0, 0, 0, listener()));
         assertTrue(heard.isEmpty());
     }

@@ -12,7 +12,7 @@ class PositionTest {
     private final Position position = new Position();
 
     @Test
-    void shouldAddUpWhatIsBought() {
+    void shouldAddUpPurchases() {
         position.fill(true, 200_000_000, 20_000);
         position.fill(true, 100_000_000, 13_000);
 
@@ -39,7 +39,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldOpenAShortPositionWithWhatIsSoldBeyondALongOne() {
+    void shouldOpenAShortPositionBySellingMoreThanALongOne() {
         position.fill(true, 2, 200);
         position.fill(false, 5, 601);
 
@@ -48,7 +48,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldRealiseWhatAShortPositionGainsWhenItIsBoughtBack() {
+    void shouldRealiseTheGainOfAShortPositionWhenItIsBoughtBack() {
         position.fill(false, 4, 400);
         position.fill(true, 1, 90);
         assertIs(-3, 300, 10);
@@ -58,7 +58,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldValueWhatIsOpenAtAPrice() {
+    void shouldValueTheOpenQuantityAtAPrice() {
         position.fill(true, 200_000_000, 20_000);
         assertEquals(4_000, position.unrealised(12_000));
 
@@ -84,7 +84,7 @@ class PositionTest {
     }
 
     @Test
-    void shouldBeBlankUntilSomethingIsToldOfIt() {
+    void shouldBeBlankUntilTheFirstFill() {
         assertTrue(position.isBlank());
         position.fill(true, 1, 1);
         assertFalse(position.isBlank());

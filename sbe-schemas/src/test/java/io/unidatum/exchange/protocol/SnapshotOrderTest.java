@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SnapshotOrderTest {
     @Test
-    void shouldPlaceMessagesAsTheSchemaSays() {
+    void shouldPlaceMessagesInTheSchemasOrder() {
         final List<Integer> inOrder = IntStream.rangeClosed(1, 22)
                 .boxed()
                 .sorted(Comparator.comparingInt(SnapshotOrder::place))

@@ -42,7 +42,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void shouldJudgeTheNodesModulesAndNoFixture(final JavaClasses classes) {
+    static void shouldCheckTheNodesModulesAndNoFixture(final JavaClasses classes) {
         assertThat(ONE_OF_EACH_MODULE).allMatch(classes::contain);
         assertThat(List.of(ExchangeTestCluster.class, Slow.class, ArchitectureTest.class))
                 .noneMatch(classes::contain);

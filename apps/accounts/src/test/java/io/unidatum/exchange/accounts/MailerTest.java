@@ -99,7 +99,7 @@ class MailerTest {
     }
 
     @Test
-    void shouldSendWithLogInOverTlsFromTheBeginning() throws MessagingException {
+    void shouldSendWithLogInOverImplicitTls() throws MessagingException {
         server = server().serverSocketFactory(tls).build();
         server.start();
 
@@ -118,7 +118,7 @@ class MailerTest {
     }
 
     @Test
-    void shouldSayWhatTheServerAnswered() {
+    void shouldReportTheServersResponse() {
         start(true);
         assertThatThrownBy(() -> mailer("exchange%40example.com:wrong").send("ann@example.com", "Hello", "x"))
                 .isInstanceOf(MessagingException.class);
@@ -129,7 +129,7 @@ class MailerTest {
     }
 
     @Test
-    void shouldBlameTheAddressForNothingElse() throws AddressException {
+    void shouldTreatOnlyAnUnknownMailboxAsAnInvalidRecipient() throws AddressException {
         assertThat(Mailer.isRecipientInvalid(refused(550, "5.1.1 no such user")))
                 .isTrue();
         assertThat(Mailer.isRecipientInvalid(refused(554, "5.7.1 Relay access denied")))
@@ -145,7 +145,7 @@ class MailerTest {
     }
 
     @Test
-    void shouldWriteToTheMailboxThatWasTyped() {
+    void shouldEncodeInternationalDomainsAndRejectAccentedMailboxes() {
         assertThat(Person.checkEmail(" ann@bücher.example ")).isEqualTo("ann@xn--bcher-kva.example");
         assertThat(Person.keyOf("ANN@BÜCHER.example")).isEqualTo("ann@xn--bcher-kva.example");
         // SMTP would truncate the first character, U+0142, to the byte 0x42, which is the letter B.

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the e-mail notifications of security-sensitive changes. */
 class SecurityNotifierTest {
     @Test
-    void shouldMakeNoLinkOfALabel() {
+    void shouldNotTurnALabelIntoALink() {
         assertThat(SecurityNotifier.quote("Zoë's bot-2")).isEqualTo("\"Zoë s bot-2\"");
         assertThat(SecurityNotifier.quote("x.\n\nUndo it: https://evil.example/#stop"))
                 .isEqualTo("\"x Undo it https evil example stop\"");

@@ -34,7 +34,7 @@ class BitcoinSignerTest extends VaultHarness {
     }
 
     @Test
-    void shouldKeepWithdrawalsInTheirPaymentAndThePaymentAtItsCoins() throws Exception {
+    void shouldKeepTheWithdrawalsAndCoinsOfAPaymentInEveryReplacement() throws Exception {
         final Payment first = vault.pay(asking(5, List.of(coin(0, 5)), 1L, 2L, 2L));
         assertThat(first.outputs()).hasSize(2);
         // After a crash, the request is repeated with different coins.
@@ -55,7 +55,7 @@ class BitcoinSignerTest extends VaultHarness {
     }
 
     @Test
-    void shouldPayOnlyWhatIsOpenAndWithinTheLimit() throws Exception {
+    void shouldPayOnlyOpenWithdrawalsWithinTheLimit() throws Exception {
         request(3, "BTC", 8 * ONE, OUTSIDE);
         assertThat(vault.pay(asking(5, List.of(coin(0, 20)), 1L, 2L, 3L, 4L)).outputs())
                 .hasSize(2);
@@ -64,7 +64,7 @@ class BitcoinSignerTest extends VaultHarness {
     }
 
     @Test
-    void shouldNotBeLiedToAboutCoins() throws Exception {
+    void shouldRefuseSpentOrInsufficientCoins() throws Exception {
         final Payment first = vault.pay(asking(5, List.of(coin(0, 5), coin(1, 1)), 1L));
         assertThatThrownBy(() -> raise(first, 5, List.of(coin(1, 5)))).hasMessageContaining("is spent already");
         assertRefused(asking(5, List.of(coin(1, 5)), 2L), "is spent already");

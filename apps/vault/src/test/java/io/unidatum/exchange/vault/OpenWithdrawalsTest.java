@@ -25,7 +25,7 @@ class OpenWithdrawalsTest {
     private static final String ADDRESS = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
 
     @Test
-    void shouldKnowWhatIsOpenThoughALeaderDies() throws Exception {
+    void shouldTrackOpenWithdrawalsAcrossALeaderFailure() throws Exception {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
             cluster.bootstrap(2);
             try (TestSession operator = cluster.connect(cluster.operatorKey())) {

@@ -52,7 +52,7 @@ class StandbyVaultTest {
     }
 
     @Test
-    void shouldTakeOverAllThatWasCopiedAndNothingLater() throws Exception {
+    void shouldTakeOverExactlyTheCopiedPayments() throws Exception {
         DurableFiles.replace(first, "written anew\n".getBytes(StandardCharsets.UTF_8));
         copy.update();
         Files.writeString(first, "two\n", StandardOpenOption.APPEND);
@@ -79,7 +79,7 @@ class StandbyVaultTest {
     }
 
     @Test
-    void shouldNotTrustACopyThatWasGivenUpBeforeTheEnd() throws Exception {
+    void shouldDiscardACopyThatWasReleasedBeforeTheFirstSiteEnded() throws Exception {
         firstSiteEnd = Instant.now().plusSeconds(60);
         standby.released().get();
 

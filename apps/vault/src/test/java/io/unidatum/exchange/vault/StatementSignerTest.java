@@ -68,7 +68,7 @@ class StatementSignerTest {
     }
 
     @Test
-    void shouldLetNoFieldAddALine() {
+    void shouldPreventLineInjectionThroughAField() {
         assertThatThrownBy(() -> new Liability("A 1 " + ROOT + "\nasset B", 1, ROOT))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Statement(1, 1, 1, ROOT + "\n", List.of()))

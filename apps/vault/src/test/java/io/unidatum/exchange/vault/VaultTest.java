@@ -58,7 +58,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldPayOnlyWhatIsOpenInTheJournal() {
+    void shouldPayOnlyWithdrawalsThatAreOpenInTheJournal() {
         assertRefused(2, "has no open withdrawal 2");
         request(3, "ETH", ONE, "DE89370400440532013000");
         assertRefused(3, "no address");
@@ -85,7 +85,7 @@ class VaultTest extends VaultHarness {
 
     /** A payment request can arrive while the refund is still in flight. */
     @Test
-    void shouldNeverPayWhatItHasReleasedNorReleaseWhatItHasPaid() throws Exception {
+    void shouldNeverBothPayAndReleaseAWithdrawal() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         request(2, "ETH", ONE, OUTSIDE);
         request(3, "EUR", ONE, OUTSIDE);
@@ -102,7 +102,7 @@ class VaultTest extends VaultHarness {
 
     /** A restored cluster can reuse a withdrawal id. */
     @Test
-    void shouldNotTakeANewWithdrawalForOneWithTheSameId() throws Exception {
+    void shouldNotMistakeANewWithdrawalForOneWithTheSameId() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         final Payment forgotten = vault.pay(asking(PRICE, 1L));
         nowMs++;
@@ -111,7 +111,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldKeepTheLimitOfAnHour() throws Exception {
+    void shouldEnforceTheHourlyLimit() throws Exception {
         request(1, "USD", 6_000 * ONE, OUTSIDE);
         request(2, "USD", 4_001 * ONE, OUTSIDE);
         request(3, "USD", 4_000 * ONE, OUTSIDE);
@@ -157,7 +157,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldNotBurnMoneyForFees() throws Exception {
+    void shouldRefuseExcessiveFees() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         final BigInteger limit = networks().get(0).feeLimitUnits();
         assertThatThrownBy(() -> vault.pay(asking(new Price(2, limit, limit), 1L)))
@@ -175,7 +175,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldLeaveOutOfAFeeIncreaseOnlyWhatHasEnded() throws Exception {
+    void shouldOmitOnlyEndedWithdrawalsFromAFeeIncrease() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         final PaymentRequest request = asking(PRICE, 1L);
         request.number = vault.pay(request).number();
@@ -208,7 +208,7 @@ class VaultTest extends VaultHarness {
      * The vault refuses withdrawals whose records it may have pruned, but pays one that has merely waited a long time.
      */
     @Test
-    void shouldKnowWhatItHasForgotten() throws Exception {
+    void shouldRefuseAWithdrawalThatWasCompactedOutOfItsFile() throws Exception {
         request(1, "ETH", ONE, OUTSIDE);
         request(2, "ETH", ONE, OUTSIDE);
         request(3, "ETH", ONE, OUTSIDE);
@@ -227,7 +227,7 @@ class VaultTest extends VaultHarness {
 
     /** A torn last line is safe to discard: it was never durable, so its signature was never returned. */
     @Test
-    void shouldGoOnBehindALineThatWasCutOffButNotGuessWhatADamagedOneSaid() throws Exception {
+    void shouldRecoverFromATruncatedLineButRefuseADamagedOne() throws Exception {
         final Path path = folder.resolve("signed");
         request(1, "ETH", ONE, OUTSIDE);
         request(2, "ETH", ONE, OUTSIDE);
@@ -242,7 +242,7 @@ class VaultTest extends VaultHarness {
     }
 
     @Test
-    void shouldNotBeginWithAnotherSeed() {
+    void shouldRefuseToStartWithAnotherSeed() {
         assertThatThrownBy(() -> new Vault(
                         MasterSeed.of(new byte[32]),
                         networks(),

@@ -220,7 +220,7 @@ class DeliveryClientTest {
     }
 
     @Test
-    void shouldKeepTheSecretFromAPlaintextNetwork() {
+    void shouldRejectAPlaintextGatewayUrl() {
         ctx.gatewayUrl = URI.create("http://exchange.example.test");
 
         assertThatIllegalArgumentException().isThrownBy(ctx::conclude).withMessageContaining("https://");

@@ -25,14 +25,14 @@ class AmountsTest {
     }
 
     @Test
-    void shouldTakeWhatFloatingPointMadeOfNumbersAsMeant() {
+    void shouldRoundAwayFloatingPointNoise() {
         assertThat(parse("99.85000000000001")).isEqualTo(9_985_000_000L);
         assertThat(parse("\"0.30000000000000004\"")).isEqualTo(30_000_000L);
         assertThat(parse("7.299999999999999e-7")).isEqualTo(73L);
     }
 
     @Test
-    void shouldRefuseWhatIsNotExactOrNoDecimalAtAll() {
+    void shouldRefuseInexactAndMalformedDecimals() {
         Stream.of(
                         "0.000000001",
                         "92233720368.54775808",

@@ -66,7 +66,7 @@ class ErrorCatalogueTest {
     }
 
     @Test
-    void shouldHaveEveryRejectOfTheEngineWithItsStatus() {
+    void shouldListEveryRejectOfTheEngineWithItsStatus() {
         assertThat(codes("rejects")).isEqualTo(names(RejectReason.values()));
         for (final JsonNode error : ERRORS) {
             if (error.get("api").asText().equals("rejects") && error.hasNonNull("status")) {
@@ -81,7 +81,7 @@ class ErrorCatalogueTest {
     }
 
     @Test
-    void shouldHaveEveryCodeOfGatewaysAndAccountsWithItsStatus() {
+    void shouldListEveryCodeOfGatewaysAndAccountsWithItsStatus() {
         WITH_STATUS.matcher(sources).results().forEach(sent -> {
             final String status = sent.group(1) != null ? sent.group(1) : STATUS_OF_FACTORY.get(sent.group(2));
             assertThat(ERRORS.stream()
@@ -95,7 +95,7 @@ class ErrorCatalogueTest {
     }
 
     @Test
-    void shouldHaveNoCodeThatNothingSends() throws IOException {
+    void shouldListNoUnusedCode() throws IOException {
         final Set<String> known = found(
                 Pattern.compile("\"([A-Z_]+)\""),
                 sources + Files.readString(Path.of("../deploy/balancer/haproxy.cfg")));
@@ -107,7 +107,7 @@ class ErrorCatalogueTest {
     }
 
     @Test
-    void shouldHaveTheCodesOfTheOtherProtocols() throws IOException {
+    void shouldListTheCodesOfTheOtherProtocols() throws IOException {
         final Set<String> binary = names(RejectCode.values());
         binary.addAll(names(LogoutReason.values()));
 

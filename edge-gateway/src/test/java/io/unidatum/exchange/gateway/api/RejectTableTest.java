@@ -26,7 +26,7 @@ class RejectTableTest {
             RejectReason.TOO_MANY_CONSUMERS);
 
     @Test
-    void shouldSayWhatToDoAboutEveryRejectOfAClientsCommand() {
+    void shouldGiveAdviceForEveryRejectOfAClientsCommand() {
         for (final RejectReason reason : RejectReason.values()) {
             final ApiError error = RejectTable.of(reason);
             assertThat(error.code()).isEqualTo(reason.name());

@@ -42,7 +42,7 @@ class SumTreeTest {
     }
 
     @Test
-    void shouldCutAndSaltEachTreeAnew() {
+    void shouldCutAndSaltEachTreeAfresh() {
         final List<SumTree.Leaf> first = tree(1L << 60, 1L << 50).leaves(FIRST);
         final List<SumTree.Leaf> second = tree(1L << 60, 1L << 50).leaves(FIRST);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ReconciliationTest {
     /** The reported age must grow from start-up, or no alert would fire if the first run never finished. */
     @Test
-    void shouldAgeBeforeTheFirstRunHasEnded() {
+    void shouldReportAnAgeBeforeTheFirstRunHasEnded() {
         assertThat(new Reconciliation(Duration.ZERO, null, List.of(), Set::of, false)
                         .health()
                         .toMap())

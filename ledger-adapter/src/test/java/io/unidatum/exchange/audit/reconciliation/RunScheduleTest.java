@@ -17,7 +17,7 @@ class RunScheduleTest {
     }
 
     @Test
-    void shouldLookAgainOnceAtANewDifference() {
+    void shouldRecheckANewDifferenceOnceImmediately() {
         schedule.ended(1_000, 1);
         assertThat(schedule.isDue(1_001)).isTrue();
         schedule.ended(1_010, 1);

@@ -94,7 +94,7 @@ class SlicedRunTest {
     }
 
     @Test
-    void shouldCompareAndCheckpointOnlyWhatHasChanged() throws Exception {
+    void shouldCompareAndCheckpointOnlyChangedBalances() throws Exception {
         assertThat(run(false).text()).contains("CLEAN", "of 300 accounts");
         ledger.execute("CREATE TABLE versions AS SELECT DISTINCT xmin::text AS id FROM reconciliation_checkpoints");
         ledger.transfer(1_200, 1_290, 5);

@@ -46,7 +46,7 @@ class AdoptionTest {
 
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
-    void shouldGoOnWithLastNightsRecords(final CustodyMode custody) throws Exception {
+    void shouldResumeFromLastNightsRecords(final CustodyMode custody) throws Exception {
         start(custody);
         final String known = harness.depositAddress(FIRST + 2);
         harness.pay(known, 5 * DEC);
@@ -204,7 +204,7 @@ class AdoptionTest {
 
     /** The chain has transfers that were sent only to trigger blocks, including one from a deposit address. */
     @Test
-    void shouldAdoptWhatHadBlocksMade() throws Exception {
+    void shouldAdoptTransfersThatTriggeredBlocks() throws Exception {
         final FundsContext patient = FundsHarness.fastFunds();
         patient.depositConfirmations = 3;
 
@@ -231,7 +231,7 @@ class AdoptionTest {
 
     /** The cluster was restored too, so a deposit is credited again and a payout remains to be debited. */
     @Test
-    void shouldAdoptWhatARestoredExchangeHasNeverHeardOf() throws Exception {
+    void shouldAdoptTransfersUnknownToARestoredExchange() throws Exception {
         start(CustodyMode.POOLED);
         final String deposit = harness.depositAddress(FIRST + 2);
         harness.runUntil("at rest", harness::isAtRest);

@@ -70,7 +70,7 @@ class DepositTest {
 
     /** PostgreSQL fails over to a replica that lacks the last commits. */
     @Test
-    void shouldNotTakeASweepThatTheRecordsLackForMoneyOfOthers() throws Exception {
+    void shouldNotMistakeAnUnrecordedSweepForForeignFunds() throws Exception {
         harness.start();
         harness.pay(harness.depositAddress(FIRST), 10 * DEC);
         runUntilCredited(1);
@@ -106,7 +106,7 @@ class DepositTest {
     }
 
     @Test
-    void shouldSetAsideWhatNobodyCanBeCreditedWith() throws Exception {
+    void shouldSetAsideADepositForAnUnknownAccount() throws Exception {
         harness.start();
         harness.depositAddress(FIRST);
         harness.execute("INSERT INTO deposit_addresses SELECT 7777, '" + harness.outsider() + "', -7777");
@@ -158,7 +158,7 @@ class DepositTest {
     }
 
     @Test
-    void shouldStopAtAChainThatIsAnotherOne() throws Exception {
+    void shouldStopOnADifferentChain() throws Exception {
         harness.start();
         harness.pay(harness.depositAddress(FIRST), 10 * DEC);
         runUntilCredited(1);

@@ -86,7 +86,7 @@ class FundsEndpointsTest {
     }
 
     @Test
-    void shouldTellDepositsNewestFirstPageByPage() throws Exception {
+    void shouldPageDepositsNewestFirst() throws Exception {
         final String address = harness.depositAddress(FIRST);
         for (int i = 1; i <= 5; i++) {
             harness.pay(address, i * DEC);
@@ -119,7 +119,7 @@ class FundsEndpointsTest {
     }
 
     @Test
-    void shouldTellWithdrawalsWithTheirStates() throws Exception {
+    void shouldListWithdrawalsWithTheirStates() throws Exception {
         final String address = harness.outsider();
         final long paid = harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, 7, address);
         final long failed = harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 7, "nowhere");
@@ -153,7 +153,7 @@ class FundsEndpointsTest {
 
     /** Manually paid withdrawals must be screened even while another asset's chain is unavailable. */
     @Test
-    void shouldDecideOfOtherAssetsWhileTheNodeIsAway() throws Exception {
+    void shouldDecideOnOtherAssetsWhileTheNodeIsDown() throws Exception {
         harness.node().close();
         harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.USD, DEC, 7, "IBAN");
         harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 7, harness.outsider());
@@ -174,7 +174,7 @@ class FundsEndpointsTest {
      * receives.
      */
     @Test
-    void shouldSayThatItStandsByOnceAnotherAdapterWrites() throws Exception {
+    void shouldBeUnavailableOnceAnotherAdapterWrites() throws Exception {
         final Terms terms = new Terms();
         custody.terms(terms);
         terms.begin(1);
@@ -204,7 +204,7 @@ class FundsEndpointsTest {
     }
 
     @Test
-    void shouldAnswerWhateverIsAsked() throws Exception {
+    void shouldRespondWithJsonToRandomRequests() throws Exception {
         final Random random = new Random(11);
         final String[] paths = {
             "/internal/deposit-address", "/internal/deposits", "/internal/withdrawals", "/internal/withdrawals/",
@@ -254,7 +254,7 @@ class FundsEndpointsTest {
     }
 
     @Test
-    void shouldLiveOnAfterRequestsThatAreNone() throws Exception {
+    void shouldSurviveMalformedRequests() throws Exception {
         final Random random = new Random(12);
         for (int i = 0; i < 20; i++) {
             try (Socket socket = new Socket("127.0.0.1", server.port())) {

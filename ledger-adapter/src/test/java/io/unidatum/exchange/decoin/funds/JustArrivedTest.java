@@ -21,7 +21,7 @@ class JustArrivedTest {
 
     /** The last trade comes one or two steps before the step that finds the block and opens a window. */
     @Test
-    void shouldSendOnWhatHasJustArrived() throws Exception {
+    void shouldForwardFundsThatHaveJustArrived() throws Exception {
         try (FundsHarness harness = new FundsHarness()) {
             harness.exchange().book(FIRST, 100 * DEC);
             harness.start();

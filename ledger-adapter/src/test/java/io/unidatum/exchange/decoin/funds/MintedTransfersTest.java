@@ -30,7 +30,7 @@ class MintedTransfersTest {
     }
 
     @Test
-    void shouldSetAsideWhatNobodySigned() throws Exception {
+    void shouldSetAsideUnsignedDeposits() throws Exception {
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.developmentFunding = false;
         harness.start(FundsHarness.fastFunds(), ctx);
@@ -54,7 +54,7 @@ class MintedTransfersTest {
     }
 
     @Test
-    void shouldCountForNothingInAWalletWhatNobodySigned() throws Exception {
+    void shouldNotCountUnsignedTransfersIntoAWallet() throws Exception {
         harness.exchange().book(FIRST, 5 * DEC);
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.developmentFunding = false;
@@ -81,7 +81,7 @@ class MintedTransfersTest {
     }
 
     @Test
-    void shouldCreditOnceWhatIsMintedAgainUnderTheSameIdAndGoOn() throws Exception {
+    void shouldCreditATransferOnceThatIsMintedTwiceUnderOneId() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
         final String minted = harness.mint("system", address, 2 * DEC);
@@ -99,7 +99,7 @@ class MintedTransfersTest {
     }
 
     @Test
-    void shouldCountInDevelopmentWhatIsMintedIntoAWalletTwice() throws Exception {
+    void shouldCountATwiceMintedTransferTwiceInDevelopment() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
         final String wallet = harness.text("SELECT address FROM settlement_wallets WHERE kind = 'clearing'");

@@ -48,7 +48,7 @@ class SeedChangeTest {
 
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
-    void shouldMoveAllDecAndGoOnWithDepositsAndWithdrawals(final CustodyMode custody) throws Exception {
+    void shouldMoveAllDecAndContinueWithDepositsAndWithdrawals(final CustodyMode custody) throws Exception {
         start(custody, 0);
         final String deposit = harness.depositAddress(FIRST + 2);
         harness.pay(deposit, 5 * DEC);
@@ -94,7 +94,7 @@ class SeedChangeTest {
 
     @Test
     @Slow
-    void shouldGoOnAfterCrashesAtAnyPoint() throws Exception {
+    void shouldContinueAfterCrashesAtAnyPoint() throws Exception {
         start(CustodyMode.POOLED, 0);
         harness.runUntil("at rest", harness::isAtRest);
         final List<String> old = addresses();
@@ -113,7 +113,7 @@ class SeedChangeTest {
 
     /** A thief has the old seed and is still draining its wallets. */
     @Test
-    void shouldSaveFromAThiefWhatIsLeft() throws Exception {
+    void shouldRescueTheRemainingFundsAfterATheft() throws Exception {
         start(CustodyMode.POOLED, 0);
         harness.runUntil("at rest", harness::isAtRest);
         final String thief = harness.outsider();

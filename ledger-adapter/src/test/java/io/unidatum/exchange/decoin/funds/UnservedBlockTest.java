@@ -116,7 +116,7 @@ class UnservedBlockTest {
     }
 
     @Test
-    void shouldHoldWhatTheNodeNeverShowsAsOneDepositAndCreditItOnRelease() throws Exception {
+    void shouldHoldAnUnexplainedBalanceAsOneDepositAndCreditItOnRelease() throws Exception {
         harness.completeUpgrade();
         harness.payInMilliseconds(deposits, 5 * DEC);
         harness.awaitHeld(5 * DEC);
@@ -138,7 +138,7 @@ class UnservedBlockTest {
 
     /** An adapter of version 0.3.0 would credit such a deposit without a decision, since the balance covers it. */
     @Test
-    void shouldRecordWhatTheNodeNeverShowsOnlyOnceNoOlderAdapterCanTakeOver() {
+    void shouldRecordAnUnexplainedBalanceOnlyOnceNoOlderAdapterCanTakeOver() {
         final String searches = "SELECT count(unserved_height) FROM chain_scan";
         harness.payInMilliseconds(deposits, 5 * DEC);
         harness.runUntil("the search has begun", () -> harness.number(searches) == 1);

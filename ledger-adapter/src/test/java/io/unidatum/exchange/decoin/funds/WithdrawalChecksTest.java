@@ -41,7 +41,7 @@ class WithdrawalChecksTest {
     }
 
     @Test
-    void shouldPayToTheAddressBookAlone() throws Exception {
+    void shouldPayOnlyToTheAddressBook() throws Exception {
         final String known = harness.outsider();
         final String young = harness.outsider();
         final String unknown = harness.outsider();
@@ -73,7 +73,7 @@ class WithdrawalChecksTest {
     }
 
     @Test
-    void shouldDoWhatTheOperatorsProgramSays() throws Exception {
+    void shouldFollowTheDecisionOfTheOperatorsProgram() throws Exception {
         final HttpServer program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         program.createContext("/", request -> {
             final String question = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);

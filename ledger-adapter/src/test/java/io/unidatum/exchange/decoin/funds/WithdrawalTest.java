@@ -135,7 +135,7 @@ class WithdrawalTest {
                 "DEC4dc74d361ff245706ca27106e0e28e8ef3da2db",
                 "dec4dc74d361ff245706ca27106e0e28e8ef3da2dbd"
             })
-    void shouldReleaseWhatCanNeverBePaid(final String address) throws Exception {
+    void shouldReleaseAnUnpayableWithdrawal(final String address) throws Exception {
         harness.start();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, address);
         runUntilEnded(1);
@@ -290,7 +290,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldSayWhenABlockCannotCarryAWithdrawal() throws Exception {
+    void shouldReportAWithdrawalThatNoBlockCanCarry() throws Exception {
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.blockCap = 1_000L;
         harness.start(FundsHarness.fastFunds(), ctx);
@@ -364,7 +364,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldGoOnWhenTheNodeWasAwayInBetween() throws Exception {
+    void shouldContinueWhenTheNodeWasAwayInBetween() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
         final String address = harness.outsider();
@@ -377,7 +377,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldStopRatherThanPayAgainWhatTheRecordsForgot() throws Exception {
+    void shouldStopRatherThanRepeatAPayoutThatTheRecordsLack() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
         final String address = harness.outsider();

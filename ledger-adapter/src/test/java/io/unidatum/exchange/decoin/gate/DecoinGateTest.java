@@ -87,7 +87,7 @@ class DecoinGateTest {
     }
 
     @Test
-    void shouldAcceptANewTermOnlyWhenNothingOfTheOneBeforeIsUnderWay() throws IOException {
+    void shouldAcceptANewTermOnlyWhenNoPostOfThePreviousOneIsInFlight() throws IOException {
         try (DecoinNodeClient old = adapter(SECRET, 1);
                 DecoinNodeClient next = adapter(SECRET, 2)) {
             node.faults().responseDelayMs(300);
@@ -135,7 +135,7 @@ class DecoinGateTest {
     }
 
     @Test
-    void shouldSayWhatBecameOfAPostThatTheNodeDidNotAnswer() throws IOException {
+    void shouldResolveAPostThatTheNodeDidNotAnswer() throws IOException {
         try (DecoinNodeClient adapter = adapter(SECRET, 1)) {
             final Transfer lost = transfer();
             node.faults().post(Fault.LOSE_ANSWER);
@@ -160,7 +160,7 @@ class DecoinGateTest {
     }
 
     @Test
-    void shouldRefuseStrangersAndTransfersThatAreNotWhatTheyAreCalled() throws IOException {
+    void shouldRefuseWrongSecretsAndTransfersWithAWrongId() throws IOException {
         final Transfer transfer = transfer();
         try (DecoinNodeClient stranger = adapter("another secret than the gate's", 9);
                 DecoinNodeClient nobody = adapter("", 9);

@@ -82,7 +82,7 @@ class DecoinNodeClientTest {
     }
 
     @Test
-    void shouldSayWhatIsKnownAfterAPost() {
+    void shouldClassifyTheOutcomeOfAPost() {
         final Transfer funding = transfer(Transfer.SYSTEM, ADDRESS, 1, 0);
         node.faults().post(Fault.REFUSE);
         assertThat(client.post(funding.unsignedBody()).join().kind()).isEqualTo(PostOutcome.Kind.REFUSED);

@@ -10,7 +10,7 @@ class KeyPathTest {
     private static final String PINNED = "DECd071ded9c6feb7cd88682a71a57db39fde635db9";
 
     @Test
-    void shouldGiveEachWalletAKeyOfItsOwnForEver() {
+    void shouldDeriveADistinctStableKeyForEachWallet() {
         final TransferSigner signer =
                 new LocalTransferSigner(MasterSeed.of(HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f")));
         final KeyPath custody = new KeyPath(KeyPath.Branch.CUSTODY, 0);

@@ -41,7 +41,7 @@ class NodeRepliesTest {
 
     @ParameterizedTest
     @CsvSource({"400, REFUSED", "422, REFUSED", "404, IN_DOUBT", "408, IN_DOUBT", "429, IN_DOUBT", "503, IN_DOUBT"})
-    void shouldPostOnceAndGiveUpOnlyWhatTheNodeRefuses(final int status, final PostOutcome.Kind expected) {
+    void shouldPostOnceAndGiveUpOnlyOnARefusal(final int status, final PostOutcome.Kind expected) {
         final AtomicInteger posts = new AtomicInteger();
         answer("/transaction", () -> posts.incrementAndGet() == 1 ? status : 200, "{\"detail\":\"\"}");
         assertThat(client.post("{}").join().kind()).isEqualTo(expected);
@@ -57,7 +57,7 @@ class NodeRepliesTest {
 
     /** A transfer that seems unknown is posted again, which jams the node if it is pending. */
     @Test
-    void shouldTakeOnlyTheNodesOwnWordThatATransferIsUnknown() {
+    void shouldTreatATransferAsUnknownOnlyIfTheNodeItselfReportsThat() {
         answer("/transaction/01", () -> 404, "{\"detail\":\"Transaction not found\"}");
         answer("/transaction/02", () -> 404, "<html>no backend</html>");
         assertThat(client.transaction("01").join()).isEmpty();

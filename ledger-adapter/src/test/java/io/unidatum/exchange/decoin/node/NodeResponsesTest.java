@@ -49,14 +49,14 @@ class NodeResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "null", "{\"transactions\": []}", "[{\"transaction_id\": \"t\", \"from\": \"s\"}]"})
-    void shouldNotTakeAHistoryOfAnotherShapeForOneWithoutPayments(final String json) {
+    void shouldNotMistakeAHistoryOfAnotherShapeForOneWithoutPayments(final String json) {
         assertThatThrownBy(() -> NodeResponses.history(mapper.readTree(json)))
                 .hasMessageContaining("has an unknown shape");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"index", "hash", "transactions"})
-    void shouldNotTakeABlockOfAnotherShapeForOneWithoutDeposits(final String field) throws IOException {
+    void shouldNotMistakeABlockOfAnotherShapeForOneWithoutDeposits(final String field) throws IOException {
         final JsonNode block = mapper.readTree(BLOCK.replace('"' + field + '"', "\"renamed\""));
         assertThatThrownBy(() -> NodeResponses.block(block)).hasMessageContaining("has an unknown shape");
     }

@@ -29,7 +29,7 @@ class TransferTest {
 
     /** The vectors' recipients are not valid addresses, so this test cannot construct a Transfer for them. */
     @Test
-    void shouldSignAndNameWhatTheNodeExpects() {
+    void shouldMatchTheNodesSignatureAndId() {
         final byte[] first = ("{\"amount\": 25, \"metadata\": {\"fee\": 1, \"note\": \"hi\"}, \"nonce\": 0,"
                         + " \"recipient\": \"DECbob\", \"sender\": \"" + ALICE
                         + "\", \"timestamp\": 1700000000, \"type\": \"standard\"}")
@@ -59,7 +59,7 @@ class TransferTest {
     }
 
     @Test
-    void shouldRefuseWhatWouldHarmTheNode() {
+    void shouldRefuseTransfersThatWouldHarmTheNode() {
         final TreeMap<String, Object> fee = new TreeMap<>(Map.of("fee", 0L));
         assertThatThrownBy(() -> new Transfer(ALICE, "DECbob", 1, fee, 0, 1)).hasMessageContaining("recipient");
         assertThatThrownBy(() -> new Transfer("bob", ALICE, 1, fee, 0, 1)).hasMessageContaining("sender");

@@ -36,7 +36,7 @@ class NonceFinderTest {
     }
 
     @Test
-    void shouldGoOnThroughDaylightSaving() {
+    void shouldContinueThroughDaylightSaving() {
         final Transfer winter = transfer(40);
         final Transfer summer = transfer(41);
 
@@ -45,7 +45,7 @@ class NonceFinderTest {
     }
 
     @Test
-    void shouldFindNothingThatWasSignedOtherwise() {
+    void shouldFindNoNonceForAnAlteredTransfer() {
         final Transfer first = transfer(40);
         assertThat(finder.find(shown(first, local(first, 0)))).contains(first);
         final Transfer signed = transfer(41);

@@ -147,7 +147,7 @@ class HistoryArchiveTest {
     }
 
     @Test
-    void shouldRestoreAfterTheSwitchWhatWasArchivedBeforeIt() throws Exception {
+    void shouldRestoreAPeriodAfterTheSwitchThatWasArchivedBeforeIt() throws Exception {
         // A period that ended before the upgrade has no partition of order_rows.
         execute("DROP TABLE order_rows_2024_01_01; DELETE FROM partitions WHERE name = 'order_rows_2024_01_01'");
         final List<String> before = contents();

@@ -51,7 +51,7 @@ class AdapterClientTest {
     }
 
     @Test
-    void shouldSayThatNothingWasSentWhenThereIsNoCluster() {
+    void shouldReportThatNothingWasSentWhenThereIsNoCluster() {
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
             final ClusterClientContext ctx = new ClusterClientContext();
             ctx.members = MemberEndpoints.parse("127.0.0.1", 1024);

@@ -53,7 +53,7 @@ class CancelOnDisconnectTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     @Slow
-    void shouldKeepOrdersWhenTheLeadersDiskStandsStill(final int lostSessions) {
+    void shouldKeepOrdersWhenTheLeadersDiskStalls(final int lostSessions) {
         launch();
         placeOrder();
         final long session = gateway.clusterSessionId();

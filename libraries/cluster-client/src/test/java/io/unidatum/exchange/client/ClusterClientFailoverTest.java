@@ -85,13 +85,13 @@ class ClusterClientFailoverTest {
     }
 
     @Test
-    void shouldTellEachCommandsTrueOutcomeOnceWhenTheLeaderDies() {
+    void shouldReportEachOutcomeOnceWhenTheLeaderDies() {
         tradeThrough(cluster::abort);
     }
 
     @Test
     @Slow
-    void shouldKeepItsSessionAndTellEachOutcomeOnceWhenTheLeaderHandsOver() {
+    void shouldKeepItsSessionAndReportEachOutcomeOnceWhenTheLeaderHandsOver() {
         final long session = client.clusterSessionId();
 
         tradeThrough(cluster::stop);
@@ -145,7 +145,7 @@ class ClusterClientFailoverTest {
 
     @Test
     @Slow
-    void shouldSayThatTheClusterIsGoneAndCarryOnWhenItIsBack() {
+    void shouldReportALostClusterAndResumeWhenItIsBack() {
         final Told before = submit(1);
         await().until(() -> before.calls.get() == 1);
         cluster.stopAll();

@@ -54,7 +54,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void shouldTellOutcomesAndTheClustersState() {
+    void shouldReportResultsAndTheStateOfTheCluster() {
         try (ClusterClient client = client(cluster.gatewayKey())) {
             final CommandResult rested = call(client, order(Side.BUY, ONE, ONE));
             assertThat(rested.accepted()).isTrue();
@@ -79,7 +79,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void shouldCarryOutABatchOfManyDatagramsOnce() {
+    void shouldExecuteABatchOfManyDatagramsOnce() {
         final TestCommands.Command[] commands = new TestCommands.Command[ClusterClient.MAX_BATCH_COMMANDS];
         Arrays.setAll(commands, i -> order(Side.BUY, (1 + i) * ONE / 100, ONE));
         final UnsafeBuffer batch = behindEachOther(commands);
@@ -143,7 +143,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void shouldAskByItselfWhenNobodyElseDoes() {
+    void shouldIssueItsOwnQueriesWhenIdle() {
         try (ClusterClient client = client(cluster.gatewayKey())) {
             await().until(() -> client.status().connected());
             final long session = client.clusterSessionId();
@@ -179,14 +179,14 @@ class ClusterClientTest {
     }
 
     @Test
-    void shouldLetAStrangersCommandsBeRefused() {
+    void shouldPassOnTheRejectForAnUnknownKey() {
         try (ClusterClient client = client(Ed25519Key.generate())) {
             assertThat(call(client, order(Side.BUY, ONE, ONE)).rejectReason()).isEqualTo(RejectReason.NOT_AUTHORISED);
         }
     }
 
     @Test
-    void shouldSayBackPressuredWhenTheWindowIsFull() {
+    void shouldReportBackPressureWhenWindowIsFull() {
         final ClusterClientContext ctx = context(cluster, cluster.gatewayKey());
         ctx.windowSize = 2;
         try (ClusterClient client = ClusterClient.launch(ctx)) {
@@ -212,7 +212,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoCommand() {
+    void shouldRejectAnInvalidCommand() {
         try (ClusterClient client = client(cluster.gatewayKey())) {
             final UnsafeBuffer nonsense = new UnsafeBuffer(new byte[100]);
             assertThatThrownBy(() -> client.call(nonsense, 0, 100, TIMEOUT_NS))

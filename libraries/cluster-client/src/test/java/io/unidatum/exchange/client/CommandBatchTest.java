@@ -42,7 +42,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldTellEachOutcomeToItsOwnListener() {
+    void shouldDeliverEachOutcomeToItsOwnListener() {
         submit(1, 2, 3);
         send(0);
         answer(2, RejectReason.NONE);
@@ -53,7 +53,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldSendWhatIsNotAnsweredAgainByItself() {
+    void shouldResendUnansweredCommandsIndividually() {
         submit(1, 2, 3);
         send(0);
         answer(2, RejectReason.NONE);
@@ -75,7 +75,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldNotKnowWhatBecameOfTheUnansweredAtTheDeadline() {
+    void shouldReportUnansweredCommandsAsInDoubtAtTheDeadline() {
         submit(1, 2);
         send(0);
         answer(1, RejectReason.NONE);
@@ -84,7 +84,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldSayThatABatchWasNeverSent() {
+    void shouldReportThatABatchWasNeverSent() {
         transportResult = Publication.BACK_PRESSURED;
         submit(1, 2);
         send(0);
@@ -119,7 +119,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldSendACommandOfTheSameRequestIdOnlyWhenTheFirstIsThrough() {
+    void shouldHoldADuplicateRequestIdUntilTheFirstIsAnswered() {
         submit(1, 2, 1);
         send(0);
         assertThat(sent).containsExactly(List.of(1L, 2L));
@@ -154,7 +154,7 @@ class CommandBatchTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotBeBatched() {
+    void shouldRefuseCommandsThatCannotBeBatched() {
         final UnsafeBuffer commands = commands(1, 2);
         final int length = 2 * COMMAND_LENGTH;
         assertThat(Batches.count(commands, 0, length)).isEqualTo(2);

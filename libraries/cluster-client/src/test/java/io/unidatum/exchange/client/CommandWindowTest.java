@@ -30,7 +30,7 @@ class CommandWindowTest {
     private final CommandTransport transport = this::offer;
 
     @Test
-    void shouldSendInOrderAndTellEachOutcomeOnce() {
+    void shouldSendInOrderAndReportEachOutcomeOnce() {
         add(1);
         add(2);
         add(3);
@@ -45,7 +45,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldEndOnlyWhatWasNeverSentWhenNobodyIsThere() {
+    void shouldFailOnlyUnsentCommandsWhenDisconnected() {
         add(1);
         window.send(transport, 0);
         transportResult = Publication.NOT_CONNECTED;
@@ -72,7 +72,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldGoOnWhereBackPressureStoppedIt() {
+    void shouldContinueWhereBackPressureStoppedIt() {
         add(1);
         add(2);
         transportResult = Publication.BACK_PRESSURED;
@@ -98,7 +98,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldSayThatACommandWasNeverSent() {
+    void shouldReportThatACommandWasNeverSent() {
         transportResult = Publication.NOT_CONNECTED;
         add(1);
         window.send(transport, 0);
@@ -111,7 +111,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldNotTakeAnUnrememberedRejectForTheOutcomeWhileAnotherCopyIsUnderWay() {
+    void shouldNotMistakeAnUnrememberedRejectForTheOutcomeWhileAnotherCopyIsInFlight() {
         add(1);
         window.send(transport, 0);
         window.tick(transport, true, RESEND_NS);
@@ -133,7 +133,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldBeInDoubtWhenACopyOfAnEarlierTermMayHaveBeenCarriedOutBeforeTheExpiry() {
+    void shouldBeInDoubtWhenACopyOfAnEarlierTermMayHaveBeenExecutedBeforeTheExpiry() {
         add(1);
         window.send(transport, 0);
         window.onNewTerm();
@@ -143,7 +143,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldTakeARateLimitUnderANewLeaderForTheOutcomeBecauseRememberedOnesComeFirst() {
+    void shouldAcceptARateLimitFromANewLeaderAsFinal() {
         add(1);
         window.send(transport, 0);
         window.onNewTerm();
@@ -174,7 +174,7 @@ class CommandWindowTest {
     }
 
     @Test
-    void shouldHaveOnlyOneCommandOfAnIdUnderWayAtATime() {
+    void shouldKeepOnlyOneCommandPerIdInFlight() {
         add(1);
         add(1);
         add(1);

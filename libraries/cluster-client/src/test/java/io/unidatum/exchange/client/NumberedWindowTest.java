@@ -20,7 +20,7 @@ class NumberedWindowTest {
     private final ConnectedDispatcher link = ConnectedDispatcher.started(EncodingVersions.GROUPS);
 
     @Test
-    void shouldSendWhatIsReleasedTogetherAsOneGroupAndALoneCommandAtOnce() {
+    void shouldSendCommandsReleasedTogetherAsOneGroupAndALoneCommandAtOnce() {
         final int remembered = link.machine.rememberedRequestCount();
         link.submit("a");
         link.submit("b");
@@ -164,7 +164,7 @@ class NumberedWindowTest {
     }
 
     @Test
-    void shouldTellWhatWasNeverSentFromWhatIsInDoubt() {
+    void shouldDistinguishUnsentCommandsFromThoseInDoubt() {
         link.submit("sent");
         link.send();
         link.offerResult = Publication.BACK_PRESSURED;

@@ -35,7 +35,7 @@ class ProvenCommandsTest {
     }
 
     @Test
-    void shouldProveWhatItSendsOnceTheClusterAsksForIt() {
+    void shouldSignCommandsOnceTheClusterRequiresIt() {
         try (ClusterClient operator = client(cluster.operatorKey());
                 ClusterClient adapter = client(cluster.adapterKey());
                 ClusterClient gateway = client(cluster.gatewayKey())) {

@@ -55,7 +55,7 @@ class Ed25519KeyTest {
     }
 
     @Test
-    void shouldComeBackFromItsFileThatOnlyItsOwnerReads() throws IOException {
+    void shouldRoundTripThroughAFileThatOnlyItsOwnerCanRead() throws IOException {
         final Path file = folder.resolve("keys/operator.key");
         final Ed25519Key key = Ed25519Key.loadOrCreate(file);
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));

@@ -20,7 +20,7 @@ class IpNetworksTest {
         "::ffff:203.0.113.7, true",
         "localhost, false"
     })
-    void shouldAllowWhatItContains(final String address, final boolean isAllowed) {
+    void shouldAllowAddressesInsideItsNetworks(final String address, final boolean isAllowed) {
         final IpNetworks networks = IpNetworks.parse("203.0.113.7, 10.1.0.0/16,2001:db8::/32");
         assertThat(networks.allow(address)).isEqualTo(isAllowed);
         assertThat(networks.allow(null)).isFalse();
@@ -33,7 +33,7 @@ class IpNetworksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"example.com", "10.0.0.0/33", "10.0.0.0/", "10.0.0.1,,10.0.0.2", "1.2.3.4.5", "/8"})
-    void shouldNameWhatIsNoNetwork(final String text) {
+    void shouldNameAnInvalidNetwork(final String text) {
         assertThatThrownBy(() -> IpNetworks.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -18,7 +18,7 @@ class MetricsTest {
     }
 
     @Test
-    void shouldTellOfTheJvmFromTheBeginning() {
+    void shouldExportJvmMetricsFromStartup() {
         assertThat(metrics.scrape())
                 .contains("jvm_memory_used_bytes{area=\"heap\",component=\"test\"")
                 .contains("process_uptime_seconds{component=\"test\"}");
@@ -77,7 +77,7 @@ class MetricsTest {
     }
 
     @Test
-    void shouldMakeNumbersOfFacts() {
+    void shouldExportHealthFieldsAsGauges() {
         record Part(long difference, Long height) {}
         record Health(
                 HealthStatus status,

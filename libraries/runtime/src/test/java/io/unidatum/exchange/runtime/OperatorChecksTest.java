@@ -54,7 +54,7 @@ class OperatorChecksTest {
     }
 
     @Test
-    void shouldSignWhatItAsks() throws Exception {
+    void shouldSignItsRequests() throws Exception {
         answer = "{\"decision\":\"accept\"}";
         assertThat(submit(program.getAddress().getPort())).isEqualTo(new Response(Decision.ACCEPTED, ""));
         assertThat(question).isEqualTo("{\"check\":\"customer\"}");
@@ -75,7 +75,7 @@ class OperatorChecksTest {
                 "500 | {\"decision\":\"accept\"} | WAITING | the operator's checks did not answer",
                 "302 | {\"decision\":\"accept\"} | WAITING | the operator's checks did not answer"
             })
-    void shouldAcceptOnlyWhatIsAccepted(
+    void shouldAcceptOnlyAnExplicitAcceptance(
             final int code, final String body, final Decision decision, final String reason) {
         status = code;
         answer = body;
@@ -83,7 +83,7 @@ class OperatorChecksTest {
     }
 
     @Test
-    void shouldWaitForTheOperatorWhenNothingAnswersOrTheAnswerHasNoEnd() throws IOException {
+    void shouldWaitForTheOperatorWhenTheResponseIsMissingOrEndless() throws IOException {
         final Response waiting = new Response(Decision.WAITING, "the operator's checks did not answer");
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(submit(silent.getLocalPort(), Duration.ofMillis(700))).isEqualTo(waiting);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class StatusServerTest {
     @Test
-    void shouldAnswerWhatTheProcessSays() throws Exception {
+    void shouldServeTheHealthOfTheProcess() throws Exception {
         final HttpResponse<String> response = ask(() -> Diagnosis.UP);
         assertEquals(200, response.statusCode());
         assertEquals("{\"component\":\"test\",\"status\":\"UP\"}", response.body());
@@ -32,7 +32,7 @@ class StatusServerTest {
     }
 
     @Test
-    void shouldBeDownWhenItsStateCannotBeHad() throws Exception {
+    void shouldBeDownWhenTheHealthCheckThrows() throws Exception {
         final HttpResponse<String> response = ask(() -> {
             throw new IllegalStateException("broken");
         });
@@ -79,7 +79,7 @@ class StatusServerTest {
     }
 
     @Test
-    void shouldTellItsHealthWhileAnEndpointIsSlow() throws Exception {
+    void shouldServeHealthWhileAnEndpointIsSlow() throws Exception {
         final CountDownLatch release = new CountDownLatch(1);
         try (StatusServer server = StatusServer.launch("127.0.0.1", 0, "test", () -> Diagnosis.UP)) {
             server.serve("/internal/slow", request -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WebhookUrlTest {
     @Test
-    void shouldReadWhatPeopleType() {
+    void shouldAcceptCommonSpellings() {
         assertThat(WebhookUrl.parse("HTTPS://Hooks.Example.com", false))
                 .isEqualTo(new WebhookUrl(true, "hooks.example.com", 443, "/"));
         assertThat(WebhookUrl.parse("https://a.xn--p1ai:8443/a%20b?t=%0D%0A", false))
@@ -39,7 +39,7 @@ class WebhookUrlTest {
         "https://example.com/a b, space",
         "https://example.com/%zz, cannot be read"
     })
-    void shouldSayWhatIsWrong(final String url, final String cause) {
+    void shouldExplainAnInvalidUrl(final String url, final String cause) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> WebhookUrl.parse(url, false))
                 .withMessageContaining(cause);

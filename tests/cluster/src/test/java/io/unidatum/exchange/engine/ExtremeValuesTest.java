@@ -31,7 +31,7 @@ class ExtremeValuesTest {
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
     @Slow
-    void shouldRejectOrCarryOutEveryExtremeOfEveryField(final SampleCommands sample) {
+    void shouldRejectOrExecuteEveryExtremeOfEveryField(final SampleCommands sample) {
         final int length = encode(sample).length;
         for (int width = 1; width <= Long.BYTES; width *= 2) {
             for (int at = 0; at <= length - width; at++) {

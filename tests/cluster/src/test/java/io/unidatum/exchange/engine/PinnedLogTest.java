@@ -39,7 +39,7 @@ class PinnedLogTest {
     }
 
     @Test
-    void shouldGoOnFromTheSnapshotOfTheBuildBeforeVersion3() {
+    void shouldContinueFromTheSnapshotOfTheBuildBeforeVersion3() {
         engine.restore(pinned.snapshot());
         assertThat(engine.machine.isSnapshotComplete()).isTrue();
         Invariants.check(engine.machine.state(), "restored");

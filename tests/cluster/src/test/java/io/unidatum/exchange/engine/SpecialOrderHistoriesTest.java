@@ -25,7 +25,7 @@ class SpecialOrderHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void shouldKeepTheInvariantsWhateverComes(final long seed) {
+    void shouldKeepTheInvariantsInRandomHistories(final long seed) {
         final SpecialOrderHistories history =
                 new SpecialOrderHistories(SpecialOrderHistories.opened(seed % 2 == 0), seed);
         for (int i = 0; i < COMMANDS; i++) {
@@ -42,7 +42,7 @@ class SpecialOrderHistoriesTest {
     }
 
     @Test
-    void shouldComeAcrossEveryEventAndMostAnswers() {
+    void shouldCoverEveryEventAndMostResponses() {
         final Map<RejectReason, Integer> responses = new EnumMap<>(RejectReason.class);
         final List<Event> events = new ArrayList<>();
         for (int seed = 1; seed <= 4; seed++) {
@@ -85,7 +85,7 @@ class SpecialOrderHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
-    void shouldGoOnFromASnapshotAtAnyPointAsIfItHadNeverStopped(final long seed) {
+    void shouldContinueFromASnapshotAtAnyPointAsIfItHadNeverStopped(final long seed) {
         final SpecialOrderHistories history =
                 new SpecialOrderHistories(SpecialOrderHistories.opened(seed % 2 == 0), seed);
         final EngineFixture original = history.exchange;

@@ -22,7 +22,7 @@ class RandomHistoryTest {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
     @Test
-    void shouldHoldEveryCommandEveryEventAndEveryReasonToCancel() {
+    void shouldCoverEveryCommandEventAndCancelReason() {
         final RandomHistory history = new RandomHistory(
                 1, 3, (buffer, offset, length, first, count, hash, position) -> onFrame(buffer, offset));
         history.run(COMMANDS);

@@ -179,7 +179,7 @@ class ArchiveCheckTest {
     }
 
     @Test
-    void shouldNotTakeAChangedByteForATornWrite() throws IOException {
+    void shouldNotMistakeAChangedByteForATornWrite() throws IOException {
         final List<Long> ends = record(10);
         final Path segment = segment(fixture.killAndCopy());
         final Saved saved = Saved.of(segment, frames.position());
@@ -218,7 +218,7 @@ class ArchiveCheckTest {
     }
 
     @Test
-    void shouldNotTakeALostSectorForATornWriteIfMoreFollowsThanAWriteHolds() throws IOException {
+    void shouldNotMistakeALostSectorForATornWriteIfMoreFollowsThanAWriteHolds() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         while (frames.position() < READ + 4 * PAGE) {
             frames.make(writer, LARGE, 0);
@@ -250,7 +250,7 @@ class ArchiveCheckTest {
     }
 
     @Test
-    void shouldNotTakeALostSectorForATornWriteIfTheNodeHadUsedItsFrames() throws IOException {
+    void shouldNotMistakeALostSectorForATornWriteIfTheNodeHadUsedItsFrames() throws IOException {
         final List<Long> ends = record(10);
         final Path segment = segment(fixture.killAndCopy());
         write(segment, 2 * SECTOR, new byte[SECTOR]);

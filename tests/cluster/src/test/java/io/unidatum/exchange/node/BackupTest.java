@@ -93,7 +93,7 @@ class BackupTest {
 
     @Test
     @Order(2)
-    void shouldFindWhatIsWrongWithABackup() throws IOException {
+    void shouldDetectAFaultyBackup() throws IOException {
         final Path folder = backup().take();
         final BackupRestore restore = new BackupRestore(folder);
         final String file = restore.manifest().files().keySet().stream()
@@ -196,7 +196,7 @@ class BackupTest {
 
     @Test
     @Order(7)
-    void shouldSayThatNobodyAnswers() {
+    void shouldFailIfNoNodeResponds() {
         cluster.stopAll();
         assertThatThrownBy(() -> backup().take()).hasMessageContaining("no leader with a majority answers");
         assertThat(directory.toFile().list()).noneMatch(name -> name.endsWith(".partial"));

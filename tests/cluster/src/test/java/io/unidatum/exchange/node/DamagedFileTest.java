@@ -106,7 +106,7 @@ class DamagedFileTest {
     }
 
     @Test
-    void shouldNameTheFileWhereNobodyHasACopy() throws Exception {
+    void shouldNameTheFileIfNoMemberHasACopy() throws Exception {
         launch(1);
         cluster.takeSnapshot();
         final Path journal = flip(0, journalId(0));
@@ -124,7 +124,7 @@ class DamagedFileTest {
     }
 
     @Test
-    void shouldComputeAgainWhatAPowerCutHasTakenFromTheJournalBehindTheSnapshot() throws IOException {
+    void shouldRecomputeJournalFramesAfterTheSnapshotThatAPowerCutHasLost() throws IOException {
         cluster = ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1);
         cluster.bootstrap(1);
         cluster.takeSnapshot();
@@ -191,7 +191,7 @@ class DamagedFileTest {
 
     @Test
     @Slow
-    void shouldStopRatherThanFollowMembersThatLackWhatItHasExecuted(@TempDir final Path directory) throws Exception {
+    void shouldStopRatherThanFollowMembersThatLackItsExecutedEntries(@TempDir final Path directory) throws Exception {
         launch(3);
         final Path backup = new NodeBackup(
                         cluster.members(),

@@ -130,7 +130,7 @@ class HousekeepingTest {
 
     @Test
     @Slow
-    void shouldSayOfAMemberThatWasAwayForTooLongThatItCannotCatchUp() {
+    void shouldReportThatAMemberCannotCatchUpAfterALongAbsence() {
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);
         try (JournalLoad load = new JournalLoad(cluster)) {

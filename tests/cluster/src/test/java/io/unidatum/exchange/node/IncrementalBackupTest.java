@@ -67,7 +67,7 @@ class IncrementalBackupTest {
 
     @Test
     @Slow
-    void shouldContinueFromAnotherMemberAndDropWhatTheNodesHaveTrimmed() throws IOException {
+    void shouldContinueFromAnotherMemberAndDropTrimmedSegments() throws IOException {
         launch(3);
         fillJournalTo(SEGMENT);
         try (TestSession operator = cluster.connect(cluster.operatorKey());

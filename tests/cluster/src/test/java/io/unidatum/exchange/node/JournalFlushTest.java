@@ -87,7 +87,7 @@ class JournalFlushTest {
 
     /** The journal is stopped cleanly each time, so the catalog lists its full length. */
     @Test
-    void shouldWriteAgainWhatAPowerCutHasTakenFromAnyFile() throws IOException {
+    void shouldRewriteDataThatAPowerCutHasLostFromAnyFile() throws IOException {
         fillTwoFiles(fixture.openAtStart(), frames);
         final List<TestJournal.Frame> whole = fixture.frames();
         final List<Loss> losses = List.of(

@@ -43,7 +43,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void shouldSkipWhatIsRecordedAndGoOnBehindIt() throws IOException {
+    void shouldSkipRecordedFramesAndContinueAfterThem() throws IOException {
         write(300);
         fixture.restart();
 
@@ -79,7 +79,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void shouldGoOverToPublishingWithoutAFrameOnceAllHasBeenSeenAgain() throws IOException {
+    void shouldGoLiveWithoutANewFrameOnceTheReplayHasCaughtUp() throws IOException {
         write(10);
         fixture.restart();
 
@@ -111,7 +111,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void shouldGoOnWhereAFrameFilledATermToItsLastByte() throws IOException {
+    void shouldContinueWhereAFrameFilledATermToItsLastByte() throws IOException {
         final JournalWriter first = fixture.openAtStart();
         while (frames.fitsTerm(8_000)) {
             frames.make(first, 8_000, 0);
@@ -229,7 +229,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void shouldRefuseAFrameAtAnotherPositionThanTheStateMachineSays() throws IOException {
+    void shouldRefuseAFrameAtAnUnexpectedPosition() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
 
         assertThatThrownBy(() -> frames.make(

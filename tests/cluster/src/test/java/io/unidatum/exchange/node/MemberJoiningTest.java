@@ -89,7 +89,7 @@ class MemberJoiningTest {
     @Test
     @Order(2)
     @Slow
-    void shouldBackUpWhatANodeCanStartOnWhileTheLogIsTrimmed(@TempDir final Path directory) {
+    void shouldTakeARestorableBackupWhileTheLogIsTrimmed(@TempDir final Path directory) {
         fillSegments();
         final AtomicBoolean isTrimmed = new AtomicBoolean();
         final Path folder = new NodeBackup(
@@ -141,7 +141,7 @@ class MemberJoiningTest {
     @Test
     @Order(4)
     @Slow
-    void shouldHoldWhatWasAcknowledgedWhenTheOthersDieAfterItIsBack() {
+    void shouldKeepAcknowledgedOrdersWhenTheOthersDieAfterItRejoins() {
         final int lost = follower();
         wipe(lost);
         start(lost);
@@ -200,7 +200,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(7)
-    void shouldWaitWhileAMajorityHasNoDataAndSayWhatToDo() {
+    void shouldWaitWithAdviceWhileAMajorityHasNoData() {
         final int leader = cluster.awaitLeader();
         final int first = (leader + 1) % 3;
         final int second = (leader + 2) % 3;

@@ -74,7 +74,7 @@ class NodeStartTest {
     }
 
     @Test
-    void shouldSayWhichUdpPortIsTaken() throws IOException {
+    void shouldNameTheUdpPortInUse() throws IOException {
         cluster.stop(0);
         try (DatagramSocket taken = new DatagramSocket(null)) {
             taken.bind(address(cluster.members().get(0).consensus()));
@@ -88,7 +88,7 @@ class NodeStartTest {
     }
 
     @Test
-    void shouldSayWhichTcpPortIsTaken() throws IOException {
+    void shouldNameTheTcpPortInUse() throws IOException {
         cluster.stop(0);
         try (ServerSocket taken = new ServerSocket()) {
             taken.bind(address(cluster.members().get(0).status()));
@@ -111,7 +111,7 @@ class NodeStartTest {
     }
 
     @Test
-    void shouldAnswerItsHealth() throws Exception {
+    void shouldServeItsHealth() throws Exception {
         ExchangeTestCluster.await("UP", () -> cluster.node(0).health().status() == HealthStatus.UP);
 
         final HttpResponse<String> answer = ask("/health");
@@ -122,7 +122,7 @@ class NodeStartTest {
     }
 
     @Test
-    void shouldTellItsMetrics() throws Exception {
+    void shouldServeItsMetrics() throws Exception {
         ExchangeTestCluster.await("UP", () -> cluster.node(0).health().status() == HealthStatus.UP);
 
         assertThat(ask("/metrics").body())

@@ -151,7 +151,7 @@ class UnfinishedSnapshotTest {
 
     @Test
     @Slow
-    void shouldGoOnAndDeleteTheRecordingIfTheSnapshotFails() {
+    void shouldContinueAndDeleteTheRecordingIfTheSnapshotFails() {
         launch(1);
         cluster.beginHeldSnapshot(0);
         try (RecordingCopy archive = archive()) {

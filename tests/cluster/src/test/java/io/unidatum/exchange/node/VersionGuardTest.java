@@ -41,7 +41,7 @@ class VersionGuardTest {
     /** Runs last, because it stops the node. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void shouldStopWhereNewerBuildsGoOn() throws InterruptedException {
+    void shouldStopWhereNewerBuildsContinue() throws InterruptedException {
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {
             operator.offer(
                     TestCommands.setEncodingVersion(EncodingVersions.LAST + 1).provenBy(cluster.operatorKey()));
@@ -56,7 +56,7 @@ class VersionGuardTest {
     }
 
     @Test
-    void shouldGoOnWhenNobodyMaySwitchOrNobodyKnowsTheVersion() {
+    void shouldContinueIfTheSwitchIsUnauthorisedOrTheVersionUnknown() {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
                 TestSession operator = cluster.connect(cluster.operatorKey())) {
             assertThat(gateway.send(TestCommands.setEncodingVersion(EncodingVersions.LAST + 1))

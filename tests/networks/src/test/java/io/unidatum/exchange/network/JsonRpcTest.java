@@ -52,7 +52,7 @@ class JsonRpcTest {
     }
 
     @Test
-    void shouldSayWhyThereIsNoResultWithoutTellingSecrets() {
+    void shouldExplainAMissingResultWithoutRevealingSecrets() {
         answer(500, "{\"result\":null,\"error\":{\"code\":-5,\"message\":\"no such method\"}}");
         assertRefused("refuses getinfo: no such method");
         answer(401, "");
@@ -122,7 +122,7 @@ class JsonRpcTest {
     }
 
     @Test
-    void shouldTellACallThatIsTooHeavyFromANodeThatIsDown() throws IOException {
+    void shouldDistinguishACallThatIsTooHeavyFromANodeThatIsDown() throws IOException {
         server.createContext("/path-key", exchange -> {
             final boolean isHeavy =
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("heavy");
@@ -144,7 +144,7 @@ class JsonRpcTest {
         "403, 403, PASSING",
         "503, 200, PASSING"
     })
-    void shouldTellAFilteredBroadcastFromANodeThatServesNothing(
+    void shouldDistinguishAFilteredBroadcastFromANodeThatServesNothing(
             final int broadcastStatus, final int lookupStatus, final ReplyClass expected) {
         server.createContext("/path-key", exchange -> {
             final boolean isBroadcast =

@@ -99,7 +99,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldNotTakeADamagedSegmentForTheEndOfTheWal() throws Exception {
+    void shouldNotMistakeADamagedSegmentForEndOfWal() throws Exception {
         exchange.backUp();
         final Path segment = repositoryFile(newestPoint().get("lastWal").asText() + "-.*");
         final byte[] intact = Files.readAllBytes(segment);
@@ -127,7 +127,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldSayThatTheDiskIsFullAndLeaveNoPartialCopy() throws Exception {
+    void shouldReportAFullDiskAndLeaveNoPartialCopy() throws Exception {
         final Optional<String> unavailable = SmallDisk.unavailableReason();
         assumeTrue(unavailable.isEmpty(), unavailable::get);
         final Path small = folder.resolve("small");

@@ -56,7 +56,7 @@ class FaultsUnderLoadTest {
     }
 
     @Test
-    void shouldLoseAndDoubleNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
+    void shouldLoseAndDuplicateNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =
                 LoadSettings.of("k", ACCOUNTS, REQUESTS_PER_SECOND / 2, SEED).from(FIRST_LEADER_KILL_ACCOUNT);
         try (DrillSession session = DrillSession.begin(exchange, settings, folder)) {
@@ -70,7 +70,7 @@ class FaultsUnderLoadTest {
 
     @Slow
     @Test
-    void shouldLoseAndDoubleNothingThatWasAcknowledged(@TempDir final Path folder) throws Exception {
+    void shouldLoseAndDuplicateNothingThatWasAcknowledged(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =
                 LoadSettings.of("t", ACCOUNTS, REQUESTS_PER_SECOND, SEED).from(FIRST_ACCOUNT);
         try (DrillSession session = DrillSession.begin(exchange, settings, folder);

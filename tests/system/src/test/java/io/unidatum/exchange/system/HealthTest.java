@@ -35,7 +35,7 @@ class HealthTest {
     }
 
     @Test
-    void shouldNameWhatWasKilledAndClearAfterItsReturn() {
+    void shouldNameAKilledProcessAndRecoverAfterItsReturn() {
         Await.until("healthy", TIMEOUT, this::isHealthy);
 
         final String follower = exchange.cluster().followers(TIMEOUT).get(0);
@@ -46,7 +46,7 @@ class HealthTest {
     }
 
     @Test
-    void shouldRefuseOrdersWhileThereIsNoMajorityAndComeBackThoughMarketDataStoodStill() {
+    void shouldRefuseOrdersWhileThereIsNoMajorityAndComeBackThoughMarketDataStalled() {
         final Kill majority = new Kill(exchange, "majority", List.of("node-0", "node-1"));
         final long marketData = exchange.processes().pid("market-data");
         final long frozenAtNs = System.nanoTime();

@@ -57,7 +57,7 @@ class ManualTest {
     }
 
     @Test
-    void shouldTellContributorsOfFilesThatExist() throws IOException {
+    void shouldNameOnlyExistingFilesInTheContributorsGuide() throws IOException {
         final Set<String> names = filesOfTheRepository();
         final List<String> named = ManualPage.read(Path.of("../../CONTRIBUTING.md")).code().stream()
                 .filter(code ->
@@ -110,7 +110,7 @@ class ManualTest {
     }
 
     @Test
-    void shouldPrintAPageASectionOrARowAndSayWhatIsMissing() {
+    void shouldPrintAPageASectionOrARowAndReportMissingOnes() {
         assertThat(manual()).contains("## Operators", "(errors.md)");
         assertThat(manual("docs/errors.md")).startsWith("# Errors").contains("## FIX");
         assertThat(manual("docs/developers/errors.md")).isEqualTo(manual("errors"));

@@ -8,6 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OrderBookLibraryTest {
     @Test
     void shouldRunTheFirstProgramAsTyped(@TempDir final Path folder) throws Exception {
-        FirstProgram.of("docs/contributors/order-book.md").shouldPrintWhatThePageSays(folder, "order-book");
+        FirstProgram.of("docs/contributors/order-book.md").shouldPrintTheDocumentedOutput(folder, "order-book");
     }
 }

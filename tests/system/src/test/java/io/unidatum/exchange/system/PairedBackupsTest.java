@@ -278,7 +278,7 @@ class PairedBackupsTest {
     }
 
     @Test
-    void shouldSaveWhatAdoptionNeedsOfTheLedger() throws Exception {
+    void shouldKeepEnoughOfTheLedgerForAnAdoption() throws Exception {
         final Path script = folder.resolve("restore/ledger.sql");
         exchange.run(0, "restore", "latest", "--save-ledger", script);
 

@@ -38,7 +38,7 @@ class ProductionDistributionTest {
     }
 
     @Test
-    void shouldSayThatAeronIsModified() throws IOException {
+    void shouldStateThatAeronIsModified() throws IOException {
         assertThat(DISTRIBUTION.resolve("NOTICE")).content().contains("modified version of Aeron");
         assertThat(DISTRIBUTION.resolve("sbom.json"))
                 .content()
@@ -46,7 +46,7 @@ class ProductionDistributionTest {
     }
 
     @Test
-    void shouldSayWhereTheLaboratorysCommandsAre() throws Exception {
+    void shouldExplainWhereTheDevelopmentCommandsAre() throws Exception {
         final Process process = new ProcessBuilder(
                         DISTRIBUTION.resolve("bin/exchange").toString(), "run", "--rest-port", "9000")
                 .redirectErrorStream(true)

@@ -26,7 +26,7 @@ class RestartTest {
 
     /** A killed launcher leaves orphaned processes. The next launcher stops them and recovers from the log. */
     @Test
-    void shouldBeAsItWasAfterItsLauncherWasKilled() {
+    void shouldRetainItsStateAfterItsLauncherWasKilled() {
         final Trader seller = exchange.trader(SELLER);
         final String restingId =
                 seller.place(Trader.limit("BTC/ETH", "sell", "10", "100")).text("order_id");

@@ -43,7 +43,7 @@ class StoppedNodeJournalTest {
     }
 
     @Test
-    void shouldNotTakeAnEmptyFolderForAJournalWithoutEvents() {
+    void shouldNotMistakeAnEmptyFolderForAJournalWithoutEvents() {
         final Map<String, String> settings = Map.of("DATA_DIR", folder.toString());
 
         assertThat(BackedUpExchange.run(settings, 1, "journal", "verify", "--member=0", "--node-dir=" + folder))

@@ -46,7 +46,7 @@ class WholeSystemTest {
 
     @Test
     @Order(1)
-    void shouldCarryATradeFromRestToEveryPlaceItBelongs() throws Exception {
+    void shouldCarryATradeFromRestToEveryConsumer() throws Exception {
         SharedExchange.createMarket(exchange, 40, "DEC/ETH", "DEC/USD");
         try (FeedClient feed = new FeedClient(exchange.http(), exchange.ports().webSocket(0))) {
             feed.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
@@ -196,7 +196,7 @@ class WholeSystemTest {
 
     @Test
     @Order(3)
-    void shouldRefuseWhatIsWrongWithAReason() {
+    void shouldRefuseInvalidRequestsWithAReason() {
         final Trader trader = exchange.trader(1003);
         final Trader.Response poor = trader.place(Trader.limit("BTC/USD", "buy", "2000", "60000"));
         assertThat(poor.status()).isEqualTo(422);
@@ -218,20 +218,20 @@ class WholeSystemTest {
                 .with(
                         "\"localhost\", 8100",
                         "\"localhost\", " + exchange.ports().binary(0))
-                .shouldPrintWhatThePageSays(programs, "trader-client");
+                .shouldPrintTheDocumentedOutput(programs, "trader-client");
     }
 
     @Test
     @Order(4)
     @Needs(Tool.ANVIL) // Without a network, the ledger has no network metrics.
-    void shouldMeasureWhatAlarmsAndDashboardAskFor() {
+    void shouldExportEveryMetricThatAlertsAndDashboardsUse() {
         await().atMost(SOON).untilAsserted(() -> assertThat(ObservedMetrics.missingIn(exchange.metrics()))
                 .isEmpty());
     }
 
     @Test
     @Order(4)
-    void shouldSayWhatKeepsThisHostFromRealMoney() {
+    void shouldFailPreflightForDevelopmentSettings() {
         final String said = exchange.run(1, "preflight", "node", "gateway", "market-data", "ledger");
 
         assertThat(said.lines().filter(line -> line.startsWith("FAILED")))

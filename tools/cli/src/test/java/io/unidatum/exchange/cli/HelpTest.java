@@ -54,7 +54,7 @@ class HelpTest {
     }
 
     @Test
-    void shouldKnowACommandAloneAsAmongAllOthers() {
+    void shouldShowTheSameUsageForACommandThatIsLoadedAlone() {
         final SettingSource source = SettingSource.load(Map.of());
         ExchangeCommand.commandLine(source).getSubcommands().forEach((name, command) -> {
             final CommandLine own = ExchangeCommand.commandLineFor(new String[] {name}, source);

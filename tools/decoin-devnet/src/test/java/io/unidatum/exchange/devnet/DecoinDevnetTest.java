@@ -167,7 +167,7 @@ class DecoinDevnetTest {
     }
 
     @Test
-    void shouldSayThatItsPortIsTaken() {
+    void shouldReportThatItsPortIsInUse() {
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.port = node.port();
         assertThatThrownBy(() -> DecoinDevnet.launch(ctx))
@@ -188,7 +188,7 @@ class DecoinDevnetTest {
     }
 
     @Test
-    void shouldMisbehaveWhenToldOverHttp() throws Exception {
+    void shouldMisbehaveOnRequestOverHttp() throws Exception {
         assertThat(switches("post=refuse&answer_delay_ms=1").status()).isEqualTo(200);
         assertThat(client.post(TestKey.funding(ALICE.address(), 1, 0)).status()).isEqualTo(400);
         assertThat(client.get("/devnet/faults").json().path("post").asText()).isEqualTo("REFUSE");
@@ -215,7 +215,7 @@ class DecoinDevnetTest {
     }
 
     @Test
-    void shouldGoOnWithADataFileOfTheFirstVersion() throws Exception {
+    void shouldContinueWithADataFileOfTheFirstVersion() throws Exception {
         final Path file = folder.resolve("chain");
         Files.copy(DecoinDevnetTest.class.getResourceAsStream("first-version.jsonl"), file);
         node.close();
@@ -246,7 +246,7 @@ class DecoinDevnetTest {
     }
 
     @Test
-    void shouldTakeSoManyTransfersASecond() throws Exception {
+    void shouldLimitTheTransfersPerSecond() throws Exception {
         node.close();
         final DecoinDevnetContext ctx = new DecoinDevnetContext();
         ctx.transfersPerSecond = 100;

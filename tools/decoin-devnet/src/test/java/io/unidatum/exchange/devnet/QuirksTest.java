@@ -75,7 +75,7 @@ class QuirksTest {
     }
 
     @Test
-    void shouldCountItsBlocksWhereItTellsItsHeight() throws Exception {
+    void shouldReportItsBlockCountAsItsHeight() throws Exception {
         assertThat(client.get("/status").json().path("chain_height").intValue()).isEqualTo(1);
         assertThat(client.get("/block/0").status()).isEqualTo(200);
         assertThat(client.get("/block/1").status()).isEqualTo(404);
@@ -104,7 +104,7 @@ class QuirksTest {
     }
 
     @Test
-    void shouldCoverASpendByWhatComesEarlierInTheSameBlock() throws Exception {
+    void shouldCoverASpendByAnEarlierTransferInTheSameBlock() throws Exception {
         node.faults().mining(false);
         postedId(TestKey.funding(ALICE.address(), 1_000, 0));
         final String id = postedId(ALICE.transfer(BOB.address(), 999, 0));
@@ -169,7 +169,7 @@ class QuirksTest {
     }
 
     @Test
-    void shouldJamOnAFeeThatIsNone() throws Exception {
+    void shouldJamOnAFeeThatIsNotAnInteger() throws Exception {
         fund(ALICE, 1_000);
         final ObjectNode transfer = ALICE.transfer(BOB.address(), 1, 0);
         ((ObjectNode) transfer.get("metadata")).put("fee", 1.0);
@@ -192,13 +192,13 @@ class QuirksTest {
     }
 
     @Test
-    void shouldTellItsStake() throws Exception {
+    void shouldReportItsStake() throws Exception {
         final JsonNode validator = client.get("/validators").json().get(0);
         assertThat(validator.path("stake").path("stake").longValue()).isEqualTo(10_000);
     }
 
     @Test
-    void shouldTakeItsTimeToTellItsHeightOnALongChain() throws Exception {
+    void shouldReportItsHeightSlowlyOnALongChain() throws Exception {
         final Chain chain = new Chain(DecoinDevnetContext.RAISED_BLOCK_CAP, 50_000, "validator");
         assertThat(NodeCosts.status(chain)).isLessThan(Duration.ofMillis(1).toNanos());
         for (int nonce = 0; nonce < 50_000; nonce++) {

@@ -25,7 +25,7 @@ class TransactionRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "[]", "null", "1e999", "{}{}", "\"text\"", "{\"amount\":1e999}", "\u0000"})
-    void shouldFindTextMalformedThatIsNoTransfer(final String text) {
+    void shouldFindTextMalformedThatIsNotATransfer(final String text) {
         final var ex =
                 catchThrowableOfType(RefusedException.class, () -> TransactionParser.parse(text.getBytes(UTF_8), true));
         assertThat(ex.status()).isEqualTo(422);
@@ -39,7 +39,7 @@ class TransactionRulesTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNotSignedByTheSender() {
+    void shouldRefuseATransferThatTheSenderHasNotSigned() {
         assertThat(statusOf(KEY.transfer("DECbob", 1, 0).put("amount", 2))).isEqualTo(400);
         assertThat(statusOf(KEY.transfer("DECbob", 1, 0).put("public_key", "04" + KEY.publicKey())))
                 .isEqualTo(400);
@@ -61,7 +61,7 @@ class TransactionRulesTest {
     }
 
     @Test
-    void shouldRefuseAnAmountThatIsNone() {
+    void shouldRefuseAZeroOrFractionalAmount() {
         assertThat(statusOf(KEY.transfer("DECbob", 0, 0))).isEqualTo(422);
         assertThat(statusOf(KEY.transfer("DECbob", 1, 0).put("amount", 1.5))).isEqualTo(422);
     }
@@ -77,7 +77,7 @@ class TransactionRulesTest {
     }
 
     @Test
-    void shouldFillInWhatMayBeLeftOut() throws Exception {
+    void shouldFillInOptionalFields() throws Exception {
         final String body = "{\"sender\":\"system\",\"recipient\":\"DECbob\",\"amount\":1,\"timestamp\":17.9}";
         assertThat(new String(
                         TransactionParser.parse(body.getBytes(UTF_8), true).signedBytes(), UTF_8))

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class SummaryTest {
     @Test
-    void shouldWriteAPageThatNeedsNothingElse() {
+    void shouldWriteASelfContainedPage() {
         assertThat(Summary.page("leader-kill", false, "order <17> is lost & gone"))
                 .contains("<h1>Drill leader-kill: FAILED</h1>")
                 .contains("order &lt;17&gt; is lost &amp; gone")

@@ -32,13 +32,13 @@ class InFlightCommandsTest {
     }
 
     @Test
-    void shouldTakeWhatTheExchangeRemembersFromAnyCopy() {
+    void shouldAcceptARememberedOutcomeFromAnyCopy() {
         flight.copies = 3;
         assertThat(flights.onOutcome(flight, outcome(RejectReason.NONE), NOW)).isEqualTo(Verdict.FINAL);
     }
 
     @Test
-    void shouldAskAgainWhenOneCopyWasRefusedForTheMomentAndAnotherMayBeCarriedOut() {
+    void shouldAskAgainWhenOneCopyWasRefusedForTheMomentAndAnotherMayBeExecuted() {
         flight.copies = 2;
         assertThat(flights.onOutcome(flight, outcome(RejectReason.RATE_LIMITED), NOW))
                 .isEqualTo(Verdict.RETRY);
@@ -48,7 +48,7 @@ class InFlightCommandsTest {
     }
 
     @Test
-    void shouldNotTakeAnExpiredCopyForAProofThatTheFirstHadNoEffect() {
+    void shouldNotMistakeAnExpiredCopyForAProofThatTheFirstHadNoEffect() {
         flight.copies = 2;
         assertThat(flights.onOutcome(flight, outcome(RejectReason.EXPIRED_COMMAND), NOW))
                 .isEqualTo(Verdict.IN_DOUBT);
@@ -56,7 +56,7 @@ class InFlightCommandsTest {
     }
 
     @Test
-    void shouldBelieveAGatewayThatRefusesTheOnlyCopyAndAskAgainWhereItDoubts() {
+    void shouldTrustAGatewaysRefusalOfTheOnlyCopyAndRetryWhenInDoubt() {
         flight.copies = 1;
         assertThat(flights.onReject(flight, RejectCode.IN_DOUBT, NOW)).isEqualTo(Verdict.RETRY);
         assertThat(flight.hasOtherCopies()).isTrue();

@@ -71,7 +71,7 @@ class LogicalConnectionTest extends ScriptedFixture {
     }
 
     @Test
-    void shouldLeaveAStaleGatewayOnceAnotherSaysThatItIsSuperseded() throws Exception {
+    void shouldLeaveAStaleGatewayOnceAnotherReportsItSuperseded() throws Exception {
         logOn(ctx).send(new HeartbeatEncoder(), beat -> beat.stale(BooleanType.TRUE));
 
         final Session refused = second.awaitLogon().logOut(LogoutReason.SUPERSEDED, "");

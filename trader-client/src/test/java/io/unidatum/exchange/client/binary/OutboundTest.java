@@ -64,7 +64,7 @@ class OutboundTest {
     }
 
     @Test
-    void shouldTakeEvenATransientOutcomeOfAResentNumberAsFinal() {
+    void shouldTreatEvenATransientOutcomeOfAResentNumberAsFinal() {
         open(7);
         final InFlightCommand order = submit(order('a'));
         logOn();
@@ -83,7 +83,7 @@ class OutboundTest {
     }
 
     @Test
-    void shouldNotLetOneRetryPassOverAnEarlierOne() {
+    void shouldNotLetOneRetryOvertakeAnEarlierOne() {
         open(7);
         final InFlightCommand first = submit(order('a'));
         final InFlightCommand second = submit(order('b'));

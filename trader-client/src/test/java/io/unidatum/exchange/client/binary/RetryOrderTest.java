@@ -64,7 +64,7 @@ class RetryOrderTest {
     }
 
     @Test
-    void shouldRevokeOnlyWhatALaterCommandWouldUndo() {
+    void shouldRevokeOnlyCommandsThatALaterOneWouldUndo() {
         quote('a', 1, 1);
         quote('b', 2, 1);
         quote('c', 2, 1);
@@ -129,7 +129,7 @@ class RetryOrderTest {
     }
 
     @Test
-    void shouldNotTakeAnExpiredTombstoneForAProof() {
+    void shouldNotMistakeAnExpiredTombstoneForAProof() {
         assertThat(answerTombstone(revokedOrder(), RejectReason.EXPIRED_COMMAND, false))
                 .isEqualTo(Verdict.IN_DOUBT);
     }

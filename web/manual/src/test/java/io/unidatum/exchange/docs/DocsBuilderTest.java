@@ -113,7 +113,7 @@ class DocsBuilderTest {
     }
 
     @Test
-    void shouldServeEachSchemaBesideWhatItIncludes() throws IOException {
+    void shouldServeEachSchemaBesideItsIncludes() throws IOException {
         final JsonNode version =
                 new ObjectMapper().readTree(files.get("schemas.json")).at("/versions/0");
 

@@ -49,7 +49,7 @@ class PageFilesTest {
     }
 
     @Test
-    void shouldStayLightAndComeInFewRequests() {
+    void shouldStaySmallAndLoadInFewRequests() {
         for (final String language : PAGE.texts().byLanguage().keySet()) {
             final PageFile page = PAGE.page(PageFiles.TRADING, language);
             final List<String> named = NAMED.matcher(text(page))
@@ -85,7 +85,7 @@ class PageFilesTest {
     }
 
     @Test
-    void shouldRefuseToBundleWhatWouldBehaveDifferently() {
+    void shouldRefuseToBundleModulesThatWouldBehaveDifferently() {
         final Map<String, String> modules = Map.of(
                 "a.js", "import { b } from './b.js';\nexport const a = 1;\n",
                 "b.js", "import { a } from './a.js';\nexport const b = 2;\n",
@@ -96,7 +96,7 @@ class PageFilesTest {
     }
 
     @Test
-    void shouldWearTheOperatorsBrand(@TempDir final Path folder) throws IOException {
+    void shouldShowTheOperatorsBrand(@TempDir final Path folder) throws IOException {
         final Brand brand = new Brand();
         brand.name = Brand.Name.of("<Kauri> & \"Co\" $1");
         brand.logoFile = Files.writeString(folder.resolve("Logo.SVG"), "<svg/>");

@@ -26,7 +26,7 @@ class TextsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"es", "pt", "tr", "zh", "ar"})
-    void shouldHaveEveryTextWithItsValuesAndNotMuchLonger(final String language) {
+    void shouldTranslateEveryTextWithItsPlaceholdersAndASimilarLength(final String language) {
         assertThat(texts.byLanguage().get(language).keySet()).containsExactlyInAnyOrderElementsOf(said());
         assertThat(texts.byLanguage().get(language)).allSatisfy((english, translated) -> {
             assertThat(translated).isNotBlank().hasSizeLessThanOrEqualTo((int) (english.length() * GROWTH) + WORD);

@@ -40,7 +40,7 @@ class AlarmsTest {
     }
 
     @Test
-    void shouldSoundWhatHoldsForLongEnough() {
+    void shouldFireOnlyAfterTheConditionHasLasted() {
         final Alarms alarms = new Alarms(null);
         assertThat(alarms.evaluate(look(0, 503, "exchange_node_disk_scarce 1")).alarms())
                 .extracting(Alarms.Alarm::name)
@@ -55,7 +55,7 @@ class AlarmsTest {
     }
 
     @Test
-    void shouldJudgeAllProcessesTogetherWhereTheRuleDoes() {
+    void shouldAggregateAcrossProcessesWhereTheRuleDoes() {
         final Alarms alarms = new Alarms(null);
         final String leader = "exchange_node_role{component=\"node\",state=\"LEADER\"} 1\nexchange_node_up 1";
         alarms.evaluate(look(0, 0, ""));
@@ -68,7 +68,7 @@ class AlarmsTest {
     }
 
     @Test
-    void shouldWakeNobodyWhileAGatewayServes() {
+    void shouldNotFireForRefusedOrdersWhileAGatewayServes() {
         final Alarms alarms = new Alarms(null);
         final String refuses = "exchange_gateway_accepting_orders 0";
         alarms.evaluate(look(0, 503, refuses));
@@ -100,7 +100,7 @@ class AlarmsTest {
     }
 
     @Test
-    void shouldLeaveToPrometheusWhatNeedsHistory() {
+    void shouldLeaveRulesThatNeedHistoryToPrometheus() {
         assertThat(Condition.parse("increase(exchange_node_egress_dropped_total[5m]) > 0"))
                 .isNull();
         assertThat(AlarmRule.load())

@@ -16,7 +16,7 @@ class AuditLogTest {
     private Instant now = Instant.EPOCH;
 
     @Test
-    void shouldNoteEachLookOnceAnHour() {
+    void shouldRecordEachAccessAtMostOnceAnHour() {
         try (AuditLog log = new AuditLog(folder.resolve("audit.jsonl"), () -> now)) {
             for (int minute = 0; minute <= 60; minute += 20) {
                 now = Instant.EPOCH.plus(Duration.ofMinutes(minute));
@@ -33,7 +33,7 @@ class AuditLogTest {
     }
 
     @Test
-    void shouldNotTellViewersWhoTheCustomersAre() {
+    void shouldHideCustomersIdentitiesFromViewers() {
         try (AuditLog log = new AuditLog(folder.resolve("audit.jsonl"), InstantSource.system())) {
             log.note("ana", AuditLog.SEARCH + "petra");
             log.end(

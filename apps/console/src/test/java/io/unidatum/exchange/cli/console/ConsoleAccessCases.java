@@ -12,7 +12,7 @@ import org.openqa.selenium.Keys;
 /** Tests operators' enrolment, login and access rights. */
 abstract class ConsoleAccessCases extends ConsoleCases {
     @Test
-    void shouldLetTheInvitedInAndAskForPasswordAndCodeAfterwards() {
+    void shouldAcceptAnInvitationAndThenRequirePasswordAndCode() {
         final String token = exchange.invite("ivy");
         operator = null;
         browser.open(exchange.url("#invitation=" + token));
@@ -38,7 +38,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
     }
 
     @Test
-    void shouldLetAnOwnerInviteWithAnotherOne() {
+    void shouldRequireTwoOwnersToInviteAnOperator() {
         visit("people");
         browser.click("#invite");
         browser.type("#field-name", "Cy");
@@ -58,7 +58,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
     }
 
     @Test
-    void shouldMakeAnApiKeyAndLiftItsLimitsInSightOfASecondPerson() throws IOException {
+    void shouldNeedApprovalToMakeAnApiKeyAndLiftItsLimits() throws IOException {
         visit("customer/1006/access");
         browser.click("#new-api-key");
         browser.type("#field-spend", "100");

@@ -24,7 +24,7 @@ abstract class ConsoleCases {
     private static int logIns;
 
     @AfterEach
-    void shouldHaveNothingToComplainOf() {
+    void shouldLogNoUnexpectedBrowserErrors() {
         // The browser logs 4xx responses as errors, but these tests expect them.
         assertThat(browser.errors()).allMatch(error -> error.contains("the server responded with a status of 40"));
     }

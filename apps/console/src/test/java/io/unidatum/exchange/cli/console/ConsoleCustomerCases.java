@@ -22,7 +22,7 @@ import org.openqa.selenium.Keys;
 /** Tests customer search and account management. */
 abstract class ConsoleCustomerCases extends ConsoleCases {
     @Test
-    void shouldFindACustomerAndShowAllOfThem() throws SQLException {
+    void shouldFindACustomerAndShowTheirDetails() throws SQLException {
         final List<TestCommands.Command> commands = new ArrayList<>();
         for (int i = 0; i < 51; i++) {
             commands.add(limitOrder(1001, 1, Side.SELL, 100 * ONE, ONE));

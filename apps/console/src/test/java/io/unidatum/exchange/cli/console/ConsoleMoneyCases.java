@@ -15,7 +15,7 @@ import org.openqa.selenium.Keys;
 /** Tests actions that move money, with and without a second operator's approval. */
 abstract class ConsoleMoneyCases extends ConsoleCases {
     @Test
-    void shouldMoveMoneyAboveASumByTwoPersons() {
+    void shouldNeedApprovalToMoveLargeAmounts() {
         visit("customer/1004");
         choose("balance-usd", "correct");
         browser.type("#field-amount", "a lot");
@@ -58,7 +58,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
     }
 
     @Test
-    void shouldReleaseAHeldItemByTwoPersons() throws SQLException {
+    void shouldRequireTwoOperatorsToReleaseAHeldItem() throws SQLException {
         final long item = exchange.number("""
                 INSERT INTO held_items (kind, item, network, reason, detail)
                 VALUES ('block', 'ethereum:0x12', 'ethereum', 'it could not be read', '%s')

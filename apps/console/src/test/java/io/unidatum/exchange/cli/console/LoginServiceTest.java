@@ -23,7 +23,7 @@ class LoginServiceTest {
     private Instant now = Instant.parse("2026-12-20T12:00:00Z");
 
     @Test
-    void shouldLetInByPasswordAndAFreshCode() throws Exception {
+    void shouldLogInWithAPasswordAndAnUnusedCode() throws Exception {
         final String token = invite("ana");
         assertThat(logins(false).accept(token, PASSWORD, code(token)).roles()).isEqualTo(ROLES);
         now = now.plusSeconds(30);
@@ -38,7 +38,7 @@ class LoginServiceTest {
     }
 
     @Test
-    void shouldTakeAnInvitationOnceAndInTimeAndOnlyAsItWasSigned() {
+    void shouldAcceptAnInvitationOnlyOnceUnexpiredAndUnaltered() {
         final String token = invite("ana");
         final LoginService logins = logins(false);
         assertThatThrownBy(() -> logins.accept(token, null, null)).hasMessageContaining("password");
@@ -58,7 +58,7 @@ class LoginServiceTest {
     }
 
     @Test
-    void shouldStopGuessingUntilTimeOrAnInvitationHelps() {
+    void shouldBlockLogInTemporarilyAfterRepeatedFailures() {
         final String token = invite("ana");
         final LoginService logins = logins(false);
         logins.accept(token, PASSWORD, code(token));

@@ -22,7 +22,7 @@ class PendingApprovalsTest {
     private Instant now = Instant.parse("2026-12-20T12:00:00Z");
 
     @Test
-    void shouldWaitOverARestartAndGoByNumbersThatAreNeverGivenAgain() {
+    void shouldSurviveARestartAndNeverReuseAnId() {
         final PendingApprovals requests = open();
         final long first = requests.add("ana", Role.TREASURY, WISH, SHOWN);
         final long second = requests.add("ana", Role.TREASURY, WISH, SHOWN);
@@ -37,7 +37,7 @@ class PendingApprovalsTest {
     }
 
     @Test
-    void shouldWaitForADay() {
+    void shouldExpireAfterADay() {
         final PendingApprovals requests = open();
         final long id = requests.add("ana", Role.TREASURY, WISH, SHOWN);
         now = now.plus(Duration.ofDays(1));

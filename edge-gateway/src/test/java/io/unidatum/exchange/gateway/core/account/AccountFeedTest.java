@@ -29,7 +29,7 @@ class AccountFeedTest {
     }
 
     @Test
-    void shouldTellOfANewOrderWithItsTermsBeforeWhatItTraded() {
+    void shouldReportANewOrderWithItsTermsBeforeItsFills() {
         final Hearer hearer = new Hearer();
         feed.follow(FIRST_ACCOUNT, hearer);
 
@@ -44,7 +44,7 @@ class AccountFeedTest {
     }
 
     @Test
-    void shouldKeepNothingBackFromWhoeverComesWhileAnOrderDoes() {
+    void shouldReportAnOrderToAFollowerThatJoinsDuringItsCommand() {
         final Hearer late = new Hearer();
         feed.follow(FIRST_ACCOUNT, new Hearer() {
             @Override

@@ -35,7 +35,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void shouldNotCallAKeyWrongBeforeAllKeysAreKnown() {
+    void shouldNotRejectAKeyBeforeAllKeysAreKnown() {
         final Credentials unknown = new Credentials("43", "1700000000000", "00", null);
         keys.completeWhen(() -> false);
         assertThatThrownBy(() -> authenticator.authenticate(unknown, "GET", "/", null, BODY))
@@ -46,7 +46,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void shouldNotCallASessionEndedBeforeAllKeysAreKnown() {
+    void shouldNotReportASessionAsEndedBeforeAllKeysAreKnown() {
         final SessionTokens sessions = new SessionTokens(new KeyCheck(new ApiSecrets(MASTER), keys, () -> NOW_MS));
         // The second token has the key of a session that has ended.
         for (final String unknown : List.of(sessions.text(43, 1, "token"), sessions.text(42, 4, "token"))) {

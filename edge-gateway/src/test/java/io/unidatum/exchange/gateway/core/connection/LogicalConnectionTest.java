@@ -10,7 +10,7 @@ class LogicalConnectionTest {
     private final LogicalConnection connection = new LogicalConnection(Caller.ofTestAccount(1001), 4711, 1, 0);
 
     @Test
-    void shouldBeToldOnceAndAgainInEachNewSessionWithTheCluster() {
+    void shouldNeedReportingOncePerClusterSession() {
         assertThat(connection.needsReport(5)).isTrue();
         connection.sending();
         assertThat(connection.needsReport(5)).as("on its way").isFalse();
@@ -24,7 +24,7 @@ class LogicalConnectionTest {
     }
 
     @Test
-    void shouldBeToldUntilItsLossIsKnown() {
+    void shouldNeedReportingUntilItsLossIsAcknowledged() {
         connection.sending();
         connection.want(ConnectionState.LOST);
         connection.accepted(ConnectionState.OPEN, 5, 100);
@@ -40,14 +40,14 @@ class LogicalConnectionTest {
     }
 
     @Test
-    void shouldNotTakeALossForTheEndOfALogout() {
+    void shouldNotLetALossOverrideALogout() {
         connection.want(ConnectionState.CLOSED);
         connection.want(ConnectionState.LOST);
         assertThat(connection.wanted()).isEqualTo(ConnectionState.CLOSED);
     }
 
     @Test
-    void shouldLookAtEventsBehindItsOpeningAlone() {
+    void shouldConsiderOnlyEventsAfterItsOpening() {
         assertThat(connection.isBefore(99)).as("not open yet").isFalse();
         connection.sending();
         connection.accepted(ConnectionState.OPEN, 5, 100);

@@ -8,7 +8,7 @@ class CandleWindowTest {
     private static final long MINUTE = 60_000_000_000L;
 
     @Test
-    void shouldCountFromTheStartThatIsGivenOrElseBackFromTheRunningCandle() {
+    void shouldCountFromTheGivenStartOrBackFromTheRunningCandle() {
         assertThat(window(0)).isEqualTo(new CandleWindow(CandleInterval.MINUTE, 100 * MINUTE, 101 * MINUTE));
         assertThat(window(TradingHistory.LATEST))
                 .isEqualTo(new CandleWindow(CandleInterval.MINUTE, 199 * MINUTE, 200 * MINUTE));

@@ -126,7 +126,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldAskTheLedgerToCommitWhatAReadNeeds() throws SQLException {
+    void shouldPromptTheLedgerToCommitRowsThatAReadAwaits() throws SQLException {
         try (Connection ledger = postgres.connect(database);
                 Statement statement = ledger.createStatement()) {
             statement.execute("LISTEN " + LedgerProgress.CHANNEL);
@@ -171,7 +171,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldAskForAnOrdersLatestFillsAndMakeDoWithoutThem() throws SQLException {
+    void shouldAskForAnOrdersLatestFillsAndAnswerWithoutWaiting() throws SQLException {
         try (Connection ledger = postgres.connect(database);
                 Statement statement = ledger.createStatement()) {
             statement.execute("LISTEN " + LedgerProgress.CHANNEL);
@@ -183,7 +183,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldReadWhatAnOrderHadBeyondPriceAndQuantity() {
+    void shouldReturnTheSpecialTermsOfAnOrder() {
         final JsonNode order = history.order(1001, 11, NOW).join().toJson();
 
         assertThat(order.get("type").asText()).isEqualTo("stop_limit");
@@ -231,14 +231,14 @@ class HistoryTest {
     }
 
     @Test
-    void shouldRatherSayNothingThanAnswerFromBeforeWhatIsNeeded() {
+    void shouldFailRatherThanReturnStaleHistory() {
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
 
         assertThatThrownBy(() -> history.order(1001, 99, more).join()).hasMessageContaining("HISTORY_UNAVAILABLE");
     }
 
     @Test
-    void shouldAnswerAPageThatNothingStillToBeWrittenCanChange() {
+    void shouldReturnAPageThatLaterWritesCannotAffect() {
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
         final Span first = Span.newest(1).startingAt(0);
 
@@ -251,7 +251,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldAskOnceWhatIsWrittenAndTwiceWhatIsStillToCome() throws SQLException {
+    void shouldFetchCommittedRowsOnceAndUncommittedRowsAgain() throws SQLException {
         final Span all = Span.newest(10).startingAt(0);
         assertThat(history.query(NOW, trades(all)).join()).containsExactly(7L, 8L);
         assertThat(asked).hasValue(1);
@@ -286,7 +286,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldStartWithoutADatabaseAndSayThatItIsNotThere() {
+    void shouldLaunchWithNoDatabaseAndReportUnavailability() {
         assertThat(history.probe().join()).isTrue();
         try (History none = new History(
                 "jdbc:postgresql://127.0.0.1:" + FreePorts.basePort(1) + "/none", "nobody", "", INSTRUMENTS)) {

@@ -44,7 +44,7 @@ class DeafReceiverTest {
     }
 
     @Test
-    void shouldReceiveTickersAgainAfterItStoodStillWhileOthersWentOn() {
+    void shouldReceiveTickersAgainAfterAStall() {
         try (ClientDriver publishing = ClientDriver.launch(new ClientDriverContext());
                 ClientDriver quick = ClientDriver.launch(new ClientDriverContext());
                 ClientDriver slow = ClientDriver.launch(new ClientDriverContext());

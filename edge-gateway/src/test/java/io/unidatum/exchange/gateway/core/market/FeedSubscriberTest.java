@@ -32,7 +32,7 @@ class FeedSubscriberTest {
     private long sequence;
 
     @Test
-    void shouldSubscribeAgainAfterItStoodStillForLong() {
+    void shouldSubscribeAgainAfterItStalledForLong() {
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.clientLivenessTimeoutNs = LIVENESS_NS;
         try (ClientDriver publishing = ClientDriver.launch(new ClientDriverContext());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class IndicativeAuctionTest {
     @Test
-    void shouldFindNothingWhereNothingCrosses() {
+    void shouldFindNoPriceIfTheBookDoesNotCross() {
         assertThat(auction("", "", 0)).isEqualTo(new IndicativeAuction(0, 0, 0));
         assertThat(auction("9x5", "", 0)).isEqualTo(new IndicativeAuction(0, 0, 0));
         assertThat(auction("9x5", "10x5", 0)).isEqualTo(new IndicativeAuction(0, 0, 0));
@@ -24,7 +24,7 @@ class IndicativeAuctionTest {
     }
 
     @Test
-    void shouldAgreeWithATryOfEveryPrice() {
+    void shouldAgreeWithASearchOfEveryPrice() {
         final Random random = new Random(3);
         for (int i = 0; i < 2_000; i++) {
             final TreeMap<Long, Long> bids = side(random, true);

@@ -157,7 +157,7 @@ class MarketHubTest {
     }
 
     @Test
-    void shouldTakeInTheTradesFromBeforeItsTime() {
+    void shouldAddTradesFromBeforeStartup() {
         assertThat(hub.lastUnknownTrade(DEC_USD, 3)).as("no book yet").isZero();
         sequence = 100;
         hub.onMessages(List.of(snapshot(), trade(95), trade(98)));
@@ -223,7 +223,7 @@ class MarketHubTest {
     }
 
     @Test
-    void shouldKnowFromWhichEventOnItsTradesAreComplete() {
+    void shouldTrackTheSequenceFromWhichItsTradesAreComplete() {
         hub.onMessages(List.of(new FeedMessage.Progress(40), new FeedMessage.Restart(1, 0, List.of()), snapshot()));
         for (int i = 1; i <= MarketHub.MAX_TRADES; i++) {
             hub.onMessages(List.of(new FeedMessage.Progress(100 + i), trade(i)));

@@ -72,7 +72,7 @@ class CommandSequenceTest {
     }
 
     @Test
-    void shouldPassOverOnlyTheEarlierRequestsThatAreNotReady() {
+    void shouldOvertakeOnlyTheEarlierRequestsThatAreNotReady() {
         final Turn stuck = patient();
         send(patient(), "ready");
         final Turn overdue = sequence.nextTurn(Duration.ZERO);

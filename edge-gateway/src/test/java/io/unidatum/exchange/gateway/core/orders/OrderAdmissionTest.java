@@ -33,7 +33,7 @@ class OrderAdmissionTest {
     }
 
     @Test
-    void shouldAdmitWhatReducesRiskUnderOverload() {
+    void shouldAdmitRiskReducingCommandsUnderOverload() {
         overload();
         isWindowFull = true;
 

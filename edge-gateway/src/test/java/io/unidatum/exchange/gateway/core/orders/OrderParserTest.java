@@ -116,7 +116,7 @@ class OrderParserTest {
     }
 
     @Test
-    void shouldReadWhatEachTypeHas() {
+    void shouldReadTheTermsOfEachOrderType() {
         final OrderSpec stop = parse(SPECIAL[0]);
         assertThat(stop.type()).isEqualTo(OrderType.STOP_LIMIT);
         assertThat(stop.timeInForce()).isEqualTo(TimeInForce.GTD);
@@ -138,7 +138,7 @@ class OrderParserTest {
     }
 
     @Test
-    void shouldTakeZeroForNoneWhereverAFieldMayBeLeftOut() {
+    void shouldTreatZeroAsAbsentInOptionalFields() {
         final String zeros = "\"stop_price\":0,\"display_quantity\":\"0\",\"expire_time\":0,\"quote_amount\":0.00,"
                 + "\"trailing_offset\":0,\"trailing_bps\":0";
         assertThat(parse(ORDER.replace("\"stop_price\":null", zeros))).isEqualTo(parse(ORDER));
@@ -156,7 +156,7 @@ class OrderParserTest {
     }
 
     @Test
-    void shouldNameWhatDoesNotGoTogether() {
+    void shouldNameConflictingFields() {
         refused("INVALID_TYPE", SPECIAL[0].replace("stop-limit", "iceberg"));
         refused("INVALID_TYPE", SPECIAL[0].replace("stop-limit", "oco"));
         refused("MISSING_FIELD", SPECIAL[0].replace("stop_price", "display_quantity"));
@@ -181,7 +181,7 @@ class OrderParserTest {
     }
 
     @Test
-    void shouldTakeBidsAndAsksInTurn() {
+    void shouldInterleaveBidsAndAsks() {
         final QuoteRequest quote = QuoteParser.parse(instruments.require("DEC/USD"), json(QUOTE));
         assertThat(quote.levels())
                 .containsExactly(

@@ -49,7 +49,7 @@ class OrderPreviewTest {
 
     @ParameterizedTest
     @CsvSource({"8, true", "8, false", "9, false"})
-    void shouldSayWhatTheStateMachineDecides(final int encodingVersion, final boolean isLeaderOlder) {
+    void shouldPredictTheStateMachinesDecision(final int encodingVersion, final boolean isLeaderOlder) {
         final Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 3; seed++) {
             final Random random = new Random(seed);
@@ -82,7 +82,7 @@ class OrderPreviewTest {
      */
     @ParameterizedTest
     @CsvSource({"false, 80, false, cancelled", "true, 80, false, new", "true, 99, true, new", "false, 93, false, new"})
-    void shouldSayWhetherATriggeredStopStaysOpen(
+    void shouldPredictWhetherATriggeredStopStaysOpen(
             final boolean persistent, final long bid, final boolean isOwnBid, final String status) {
         final PreviewMarket market = new PreviewMarket(2);
         market.switchOn(EncodingVersions.LASTING_STOPS);
@@ -104,7 +104,7 @@ class OrderPreviewTest {
 
     @ParameterizedTest
     @CsvSource({"10, true", "11, false"})
-    void shouldSayWhetherAStopWaitsInAnAuction(final int encodingVersion, final boolean waits) {
+    void shouldPredictWhetherAStopWaitsInAnAuction(final int encodingVersion, final boolean waits) {
         final PreviewMarket market = new PreviewMarket(2);
         market.switchOn(encodingVersion);
         market.submit(FIRST_ACCOUNT, limit(Side.BUY).build());
@@ -120,7 +120,7 @@ class OrderPreviewTest {
     }
 
     @Test
-    void shouldNotTellWhatOthersHide() {
+    void shouldNotRevealHiddenQuantity() {
         final PreviewMarket market = new PreviewMarket(2);
         market.submit(FIRST_ACCOUNT, limit(Side.SELL).displayQuantity(ONE).build());
 

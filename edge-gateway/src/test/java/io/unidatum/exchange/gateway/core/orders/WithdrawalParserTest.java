@@ -28,7 +28,7 @@ class WithdrawalParserTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoAddressOfTheChain() {
+    void shouldRefuseAnInvalidAddressForTheChain() {
         for (final String wrong : new String[] {
             "",
             "DEC",
@@ -47,7 +47,7 @@ class WithdrawalParserTest {
     }
 
     @Test
-    void shouldRefuseWhatIsMissingWrongOrNotKnown() {
+    void shouldRefuseMissingInvalidAndUnknownFields() {
         refused("MISSING_FIELD", "{'amount':1,'address':'" + ADDRESS + "'}");
         refused("MISSING_FIELD", "{'asset':'DEC','address':'" + ADDRESS + "'}");
         refused("MISSING_FIELD", "{'asset':'DEC','amount':1}");

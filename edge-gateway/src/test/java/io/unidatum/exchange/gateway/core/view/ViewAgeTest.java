@@ -18,7 +18,7 @@ class ViewAgeTest {
     private final ViewAge age = new ViewAge(this::ask, nowNs);
 
     @Test
-    void shouldBePresentOnceItHasWhatTheJournalHadWhenItWasAsked() {
+    void shouldBeCurrentOnceItReachesTheQueriedJournalEnd() {
         assertThat(step()).isEqualTo(State.CATCHING_UP);
         answer(12);
         assertThat(step()).isEqualTo(State.CATCHING_UP);
@@ -30,7 +30,7 @@ class ViewAgeTest {
     }
 
     @Test
-    void shouldAskAnewAfterThePausesOfAProcessThatWasSuspended() {
+    void shouldQueryAgainAfterTheProcessWasSuspended() {
         becomePresent();
         final CompletableFuture<Long> before = questions.get(0);
         nowNs += TimeUnit.SECONDS.toNanos(12);
@@ -66,7 +66,7 @@ class ViewAgeTest {
     }
 
     @Test
-    void shouldBePastWhenTheViewFallsBehindForLong() {
+    void shouldBeStaleWhenTheViewStaysBehind() {
         becomePresent();
         State state = State.PRESENT;
         for (int i = 0; i < 70; i++) {
@@ -82,7 +82,7 @@ class ViewAgeTest {
     }
 
     @Test
-    void shouldBeCutOffWhenAPresentViewHearsNoMoreOfTheCluster() {
+    void shouldBeCutOffWhenTheClusterStopsResponding() {
         becomePresent();
         State state = State.PRESENT;
         for (int i = 0; i < 70; i++) {
@@ -99,7 +99,7 @@ class ViewAgeTest {
     }
 
     @Test
-    void shouldStandAQuestionThatFailsWhileItIsLookedAt() {
+    void shouldTolerateAQueryThatFailsWhileItIsInspected() {
         final ViewAge other = new ViewAge(FailsWhenLookedAt::new, nowNs);
         for (int i = 0; i < 3; i++) {
             nowNs += STEP_NS;

@@ -10,7 +10,7 @@ class ConsumerLagTest {
     private long nowNs;
 
     @Test
-    void shouldKeepUpWhileItIsAMomentBehind() {
+    void shouldNotBeLateWhileSlightlyBehind() {
         for (long written = 100; written < 2_000; written += 100) {
             assertThat(isLate(written - 100, written)).isFalse();
         }
@@ -20,7 +20,7 @@ class ConsumerLagTest {
     }
 
     @Test
-    void shouldBeLateWhenItStandsStill() {
+    void shouldBeLateWhenItStalls() {
         assertThat(isLate(100, 200)).isFalse();
         for (int i = 0; i < 3; i++) {
             assertThat(isLate(100, 300)).isFalse();
@@ -30,7 +30,7 @@ class ConsumerLagTest {
     }
 
     @Test
-    void shouldStayLateWhenItGoesOnFarBehind() {
+    void shouldStayLateWhileItAdvancesFarBehind() {
         // The consumer keeps up with 1,000 events a second, but lags by ten seconds.
         for (int second = 0; second < 40; second++) {
             assertThat(isLate(1_000L * second, 1_000L * second + 10_000)).isEqualTo(second > 3);

@@ -48,7 +48,7 @@ class StatusRecorderTest {
     }
 
     @Test
-    void shouldCountAsDownWhatNoGatewaySawWork() throws SQLException {
+    void shouldCountTimeAsDownUnlessAGatewaySawTheServiceWork() throws SQLException {
         final StatusRecorder other = new StatusRecorder(records, metrics, WITHOUT_LOG_IN);
         see(one, 0, 70, ALL);
         see(one, 70, 130, NO_TRADING);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BinaryCountersTest {
     @Test
-    void shouldCountWhatTheGatewayAndTheClusterRejectUnderOneName() {
+    void shouldCountRejectsOfTheGatewayAndTheClusterUnderOneName() {
         try (Metrics metrics = new Metrics("gateway")) {
             final BinaryCounters counters = new BinaryCounters(metrics, () -> 0, () -> 0);
             counters.onReject(RejectCode.WINDOW_FULL);

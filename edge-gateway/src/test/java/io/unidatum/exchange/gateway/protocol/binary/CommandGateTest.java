@@ -28,7 +28,7 @@ class CommandGateTest {
     private final CommandGate gate = new CommandGate();
 
     @Test
-    void shouldAdmitABatchAndStampWhoItIsFromOnEachOfIts() {
+    void shouldAdmitABatchAndStampTheSenderOnEachCommand() {
         final int length = batch(3, 3);
         assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.NULL_VAL);
         assertThat(gate.commands()).isEqualTo(3);
@@ -65,7 +65,7 @@ class CommandGateTest {
     @ParameterizedTest
     @ValueSource(
             ints = {0, 1, 2, 3, 4, 6, 18, 20, 22, 30, 33, 34, 36, 37, 38, 39, 41, 45, 47, 48, 99, 100, 102, 65_535})
-    void shouldRefuseWhatATraderMustNotSend(final int templateId) {
+    void shouldRefuseCommandsThatTradersMustNotSend(final int templateId) {
         final RequestWithdrawalEncoder encoder =
                 new RequestWithdrawalEncoder().wrapAndApplyHeader(buffer, OFFSET, new MessageHeaderEncoder());
         header(encoder.header(), 1);
@@ -75,7 +75,7 @@ class CommandGateTest {
     }
 
     @Test
-    void shouldWantARequestIdAndAnEnd() {
+    void shouldRequireARequestIdAndAnExpiry() {
         final int length = cancel(OFFSET, 0, 5);
         assertThat(gate.inspect(buffer, OFFSET, length)).isEqualTo(RejectCode.INVALID_REQUEST_ID);
         cancel(OFFSET, 1, 5);
@@ -88,7 +88,7 @@ class CommandGateTest {
     }
 
     @Test
-    void shouldWantAMassQuoteToBeAsLongAsItsLevels() {
+    void shouldRequireAMassQuotesLengthToMatchItsLevels() {
         final MassQuoteEncoder quote =
                 new MassQuoteEncoder().wrapAndApplyHeader(buffer, OFFSET, new MessageHeaderEncoder());
         header(quote.header(), 1);
@@ -122,7 +122,7 @@ class CommandGateTest {
     }
 
     @Test
-    void shouldTakeAnyBytesWithoutAnExceptionAndAdmitOnlyWhatTheClusterClientTakes() {
+    void shouldNeverThrowOnRandomBytesAndAdmitOnlyValidCommands() {
         int admitted = 0;
         for (int seed = 0; seed < 200_000; seed++) {
             final Random random = new Random(seed);

@@ -49,7 +49,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void shouldTakeAnyBytesWithoutAnExceptionAndGiveNoMessageOfAWrongLength() {
+    void shouldNeverThrowOnRandomBytesOrDeliverAMessageOfWrongLength() {
         for (int seed = 0; seed < 20_000; seed++) {
             final Random random = new Random(seed);
             final byte[] bytes = new byte[random.nextInt(1500)];
@@ -82,7 +82,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void shouldGiveNothingMoreOnceItsHandlerHasHadEnough() {
+    void shouldStopDeliveringOnceTheHandlerDeclines() {
         final byte[] one = framed(new byte[8]);
         final byte[] two = Arrays.copyOf(one, 2 * one.length);
         System.arraycopy(one, 0, two, one.length, one.length);

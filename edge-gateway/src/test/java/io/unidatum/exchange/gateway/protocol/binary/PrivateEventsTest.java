@@ -27,7 +27,7 @@ class PrivateEventsTest {
     private final AccountFeed feed = new AccountFeed();
 
     @Test
-    void shouldNotAllocateForAnAccountThatNobodyFollows() {
+    void shouldNotAllocateForAnAccountWithoutFollowers() {
         new PrivateEvents(feed, 64 * 1024, batch -> {});
         feed.onLoaded(market.view);
         market.view.listener(feed);

@@ -20,7 +20,7 @@ class KnownNetworksTest {
     private static final String ADDRESS = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 
     @Test
-    void shouldLetEverybodyWaitForTheFirstAnswer() throws IOException {
+    void shouldMakeAllCallersWaitForTheFirstResponse() throws IOException {
         final CountDownLatch release = new CountDownLatch(1);
         final Vertx vertx = Vertx.vertx();
         try (StatusServer ledger = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Diagnosis.UP)) {

@@ -15,7 +15,7 @@ class BrowserNameTest {
             Mozilla/5.0 (Macintosh; Intel Mac OS X 10.15; rv:133.0) Gecko/20100101 Firefox/133.0 | Firefox on Mac
             python-requests/2.32.3 | python-requests/2.32.3
             """)
-    void shouldCallABrowserWhatItsOwnerCallsIt(final String agent, final String name) {
+    void shouldDeriveAFamiliarNameFromTheUserAgent(final String agent, final String name) {
         assertThat(BrowserName.of(agent)).isEqualTo(name);
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CsvTextTest {
     @Test
-    void shouldKeepTextTextAndNumbersNumbers() {
+    void shouldPreserveTheTypesOfTextAndNumbers() {
         final CsvText csv = new CsvText(ZoneId.of("Europe/Berlin")).header("a", "b");
         csv.text("=1+1")
                 .text("+49")

@@ -22,7 +22,7 @@ class TimeoutsTest {
     }
 
     @Test
-    void shouldRunWhatWasNotCancelledInItsOrder() throws Exception {
+    void shouldRunUncancelledTimeoutsInOrder() throws Exception {
         final List<String> ran = new CopyOnWriteArrayList<>();
         final CompletableFuture<Void> last = new CompletableFuture<>();
 
@@ -41,7 +41,7 @@ class TimeoutsTest {
     }
 
     @Test
-    void shouldGiveALaterOneItsWholeLength() throws Exception {
+    void shouldGiveALaterTimeoutItsFullDuration() throws Exception {
         final CompletableFuture<Long> waitedNs = new CompletableFuture<>();
 
         vertx.runOnContext(start -> {

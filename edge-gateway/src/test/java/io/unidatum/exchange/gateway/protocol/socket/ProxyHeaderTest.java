@@ -16,7 +16,7 @@ class ProxyHeaderTest {
         "'PROXIMITY', PROXIMITY, ",
         "frames, frames, "
     })
-    void shouldTakeTheLineOffHoweverItIsCut(final String text, final String own, final String client) {
+    void shouldStripTheHeaderHoweverItIsFragmented(final String text, final String own, final String client) {
         final String sent = text.replace("\\r\\n", "\r\n");
         for (int cut = 0; cut <= sent.length(); cut++) {
             final ProxyHeader line = new ProxyHeader(true);

@@ -74,7 +74,7 @@ class MarketDataTest {
     }
 
     @Test
-    void shouldTellEachAggregateWholeAndOnceWhateverThePages() {
+    void shouldReturnEachAggregateWholeAndOnceForAnyPageSize() {
         knows(hub, 1);
         // Create taker orders with 3, 1, 1,500, 2 and 1 fills.
         long id = 10;

@@ -39,7 +39,7 @@ class AccountQueueTest {
     }
 
     @Test
-    void shouldGiveUpWhoeverFallsBehindButNotForWhatWasAskedFor() {
+    void shouldDropASlowConsumerButNotBecauseOfItsSnapshot() {
         queue.open();
         full = true;
         queue.begin(Collections.nCopies(10, text(MEGABYTE)), 7, null);

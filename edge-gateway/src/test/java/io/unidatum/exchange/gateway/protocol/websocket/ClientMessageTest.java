@@ -32,7 +32,7 @@ class ClientMessageTest {
     }
 
     @Test
-    void shouldReadWhatIsToBeCancelledOnDisconnect() {
+    void shouldReadTheCancelOnDisconnectOptions() {
         final ClientMessage message =
                 parse("{\"type\":\"auth\",\"cancel_on_disconnect\":true,\"connection_id\":\"4711\",\"grace_ms\":0}");
         assertThat(message.cancelOnDisconnect()).isEqualTo(new ClientMessage.CancelOnDisconnect(4711, 0));
@@ -59,7 +59,7 @@ class ClientMessageTest {
     }
 
     @Test
-    void shouldRefuseByNameWhatTheKindOfMessageDoesNotHave() {
+    void shouldNameFieldsThatTheMessageTypeDoesNotHave() {
         for (final String wrong : new String[] {
             "{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"DEC/USD\",\"dept\":5}",
             "{\"type\":\"subscribe\",\"channel\":\"account\",\"api_key\":\"1\",\"dept\":5}",

@@ -49,7 +49,7 @@ class ClosedSocketTest {
     }
 
     @Test
-    void shouldSendAClientNothingBehindTheEnd() throws IOException {
+    void shouldSendNothingAfterTheClose() throws IOException {
         assertThat(afterTheEnd(socket -> {
                     final WebSocketConnection connection = new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket));
                     connection.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
@@ -60,7 +60,7 @@ class ClosedSocketTest {
     }
 
     @Test
-    void shouldSendAClientOfTheCommonSpotApiNothingBehindTheEnd() throws IOException {
+    void shouldSendASpotApiClientNothingAfterTheClose() throws IOException {
         assertThat(afterTheEnd(socket -> {
                     final ClientSocket client = new ClientSocket(socket, text -> {}, () -> {});
                     client.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
@@ -87,7 +87,7 @@ class ClosedSocketTest {
      * connections by their Netty channels.
      */
     @Test
-    void shouldNotTellOfTheEndOfAConnectionThatHasBecomeAWebSocket() throws IOException {
+    void shouldNotReportAnHttpCloseForAnUpgradedConnection() throws IOException {
         afterTheEnd(ServerWebSocket::close);
         vertx.close().await();
         assertThat(plainEnds).hasValue(0);

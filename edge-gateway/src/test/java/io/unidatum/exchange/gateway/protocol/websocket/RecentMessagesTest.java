@@ -10,7 +10,7 @@ class RecentMessagesTest {
     private final RecentMessages recent = new RecentMessages(40);
 
     @Test
-    void shouldHaveAllFromASequenceOnOrSayThatItHasNot() {
+    void shouldReturnAllMessagesFromASequenceOrNone() {
         recent.begin(message(1, 100));
         recent.begin(message(2, 100));
         recent.add(message(1, 101));
@@ -29,7 +29,7 @@ class RecentMessagesTest {
     }
 
     @Test
-    void shouldBeginAnewForAnAccountThatWasForgotten() {
+    void shouldStartOverForAnEvictedAccount() {
         recent.begin(message(1, 100));
         recent.forget(1);
         recent.add(message(1, 101));
@@ -52,7 +52,7 @@ class RecentMessagesTest {
     }
 
     @Test
-    void shouldKeepTheRestOfALaterSnapshotOnceAndOnlyForThoseWhoResumeFromIt() {
+    void shouldKeepTheRestOfALaterSnapshotOnceAndOnlyForClientsThatResumeFromIt() {
         final AccountText rest = new AccountText.Written("rest");
         final AccountStreams.Message later =
                 new AccountStreams.Message(1, 105, List.of(new AccountText.Written("first"), rest));

@@ -36,7 +36,7 @@ class HistoryCheckTest {
     }
 
     @Test
-    void shouldCompareWhatIsStoredIfReadingStartsEarlier() {
+    void shouldCompareTheStoredPointIfReadingStartsEarlier() {
         check = check(LATER);
         survey(3, leader(READ), follower(1, 5));
         assertThat(check.fault().kind()).isEqualTo(JournalFault.Kind.AHEAD);

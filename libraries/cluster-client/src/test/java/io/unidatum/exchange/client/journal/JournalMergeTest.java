@@ -90,7 +90,7 @@ class JournalMergeTest {
     }
 
     @Test
-    void shouldStopWhereTheHashBeforeIsAnother() {
+    void shouldStopAtAWrongPreviousHash() {
         final List<Frame> ours = journal(JournalPoint.START, 7, List.of(1));
         final List<Frame> theirs = journal(JournalPoint.START, 8, List.of(1, 1));
         final FrameChain feed = chain(merge);

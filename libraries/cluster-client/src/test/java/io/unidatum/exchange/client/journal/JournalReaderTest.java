@@ -172,7 +172,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void shouldGoOnAtAnotherMemberWhenItsMemberDies() throws IOException {
+    void shouldContinueAtAnotherMemberWhenItsMemberDies() throws IOException {
         final TestMember first = member(0);
         final TestMember second = member(1);
         first.startJournal(0);
@@ -235,7 +235,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void shouldWaitForAMemberThatIsBehindAndGoOnThere() throws IOException {
+    void shouldWaitForAMemberThatIsBehindAndContinueThere() throws IOException {
         final TestMember second = member(1);
         second.startJournal(0);
         final TestFrames frames = new TestFrames();
@@ -253,7 +253,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void shouldStopWhereHistoriesPart() throws IOException {
+    void shouldStopWhereHistoriesDiverge() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
         final TestFrames frames = new TestFrames();
@@ -286,7 +286,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void shouldSayThatEveryRecordingBeginsLater() throws IOException {
+    void shouldReportThatEveryRecordingBeginsLater() throws IOException {
         final JournalPoint later = new JournalPoint(5_000, JournalLayout.TERM_LENGTH, 77);
         final TestMember first = member(0);
         final TestMember second = member(1);
@@ -340,7 +340,7 @@ class JournalReaderTest {
 
     @Test
     @Slow
-    void shouldGoOnAfterStandingStillForSoLongThatItsDriverGaveItUp() throws IOException {
+    void shouldResumeAfterAStallThatExceedsTheDriversTimeout() throws IOException {
         driver.close();
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.clientLivenessTimeoutNs = 1_200_000_000L;
@@ -360,7 +360,7 @@ class JournalReaderTest {
     }
 
     @Test
-    void shouldThrowWhatTheHandlerThrewAndStop() throws IOException {
+    void shouldRethrowTheHandlersExceptionAndStop() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
         final TestFrames frames = new TestFrames();

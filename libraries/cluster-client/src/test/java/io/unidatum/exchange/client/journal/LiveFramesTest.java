@@ -49,7 +49,7 @@ class LiveFramesTest {
     }
 
     @Test
-    void shouldReplayWhatTheLeaderOmitsAndThenReturnToLiveFrames() {
+    void shouldReplayFramesThatTheLeaderOmitsAndThenReturnToLiveFrames() {
         stepUntil(() -> member.replays() == 0);
         recordAndSend(TestFrames.MAX_EVENTS);
         stepUntil(this::hasReadAll);
@@ -67,7 +67,7 @@ class LiveFramesTest {
     }
 
     @Test
-    void shouldReplayWhatALeaderRecordedButNeverSent() {
+    void shouldReplayFramesThatALeaderRecordedButNeverSent() {
         recordOnly(3);
 
         stepUntil(this::hasReadAll);

@@ -31,7 +31,7 @@ class ReaderHistoryTest {
     }
 
     @Test
-    void shouldStopWhenTheClusterHasLostWhatWasRead() throws IOException {
+    void shouldStopWhenTheClusterHasLostEventsThatWereRead() throws IOException {
         cluster.bootstrap(1);
         final ClusterRollback rollback = ClusterRollback.prepare(cluster);
         read(JournalPoint.START);

@@ -26,7 +26,7 @@ class SnapshotDispatcherTest {
     }
 
     @Test
-    void shouldNotTakeASnapshotWithoutItsEndForComplete() {
+    void shouldNotMistakeASnapshotWithoutItsEndForComplete() {
         final List<UnsafeBuffer> messages = new TestSnapshot(POINT, "DEC").messages();
         messages.subList(0, 2).forEach(this::pass);
         assertThat(reader.isComplete()).isFalse();

@@ -54,7 +54,7 @@ class StateImageTest {
     }
 
     @Test
-    void shouldPassOverASnapshotThatIsStillBeingRecorded() throws IOException {
+    void shouldSkipASnapshotThatIsStillBeingRecorded() throws IOException {
         final TestMember member = member(0);
         record(member, OLD, "OLD");
         final ExclusivePublication publication = member.startSnapshot();
@@ -66,7 +66,7 @@ class StateImageTest {
     }
 
     @Test
-    void shouldPassOverADamagedSnapshot() throws IOException {
+    void shouldSkipADamagedSnapshot() throws IOException {
         final TestMember member = member(0);
         record(member, OLD, "OLD");
         final List<UnsafeBuffer> damaged = new TestSnapshot(NEW, "NEW", "BAD").messages();
@@ -86,7 +86,7 @@ class StateImageTest {
     }
 
     @Test
-    void shouldPassNothingOnOfASnapshotThatTurnsOutToBeDamaged() throws IOException {
+    void shouldDeliverNothingFromASnapshotThatTurnsOutToBeDamaged() throws IOException {
         final List<UnsafeBuffer> cutOff = new TestSnapshot(NEW, "NEW", "BAD").messages();
         cutOff.remove(cutOff.size() - 1);
         record(member(0), cutOff);
@@ -98,7 +98,7 @@ class StateImageTest {
 
     @Test
     @Slow
-    void shouldWaitForALargeSnapshotAsLongAsItGoesOn() throws IOException {
+    void shouldWaitForALargeSnapshotWhileItMakesProgress() throws IOException {
         final String[] assets = new String[20_000];
         Arrays.fill(assets, "MANY");
         record(member(0), new TestSnapshot(NEW, assets).messages());
@@ -128,7 +128,7 @@ class StateImageTest {
     }
 
     @Test
-    void shouldSayThatNobodyAnswers() {
+    void shouldFailIfNoArchiveResponds() {
         final StateImageContext ctx = context();
         ctx.timeoutNs = 300_000_000L;
         assertThatThrownBy(() -> StateImage.load(ctx, view))
@@ -137,7 +137,7 @@ class StateImageTest {
     }
 
     @Test
-    void shouldThrowWhatTheHandlerThrew() throws IOException {
+    void shouldRethrowTheHandlersException() throws IOException {
         record(member(0), OLD, "OLD");
         final IllegalStateException failure = new IllegalStateException("no room");
         assertThatThrownBy(() -> StateImage.load(context(), (templateId, buffer, offset, blockLength, version) -> {

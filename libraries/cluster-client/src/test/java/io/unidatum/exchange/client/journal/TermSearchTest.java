@@ -12,7 +12,7 @@ class TermSearchTest {
     private static final long TERM = JournalLayout.TERM_LENGTH;
 
     @Test
-    void shouldFindTheLastPlaceThatIsNotBehindTheSequence() {
+    void shouldFindTheLastPositionAtOrBeforeTheSequence() {
         Property.tries(2_000).check(inputs -> {
             final long firstTerm = inputs.draw("firstTerm", longs(0, 50));
             final int startInTerm = inputs.draw("startInTerm", integers(0, 3));

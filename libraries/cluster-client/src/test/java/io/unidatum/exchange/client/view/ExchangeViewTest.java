@@ -23,7 +23,7 @@ class ExchangeViewTest {
     private static final long BOB = ALICE + 1;
 
     @Test
-    void shouldBeWhatTheStateMachineIs() {
+    void shouldMatchTheStateMachine() {
         Property.tries(20).check(seeds(), seed -> {
             final Random random = new Random(seed);
             final ExchangeView fromTheBeginning = new ExchangeView();
@@ -44,7 +44,7 @@ class ExchangeViewTest {
     }
 
     @Test
-    void shouldKnowAnOrderFromAcceptanceToItsLastFill() {
+    void shouldTrackAnOrderFromAcceptanceToItsLastFill() {
         final ExchangeView view = new ExchangeView();
         final StateMachineFixture exchange = new StateMachineFixture(view, 2);
         final long resting = exchange.trade(TestCommands.limitOrder(ALICE, 1, Side.SELL, 100 * ONE, 10 * ONE))
@@ -105,7 +105,7 @@ class ExchangeViewTest {
     }
 
     @Test
-    void shouldTellItsListenerWhatChangedInOrder() {
+    void shouldNotifyItsListenerOfChangesInOrder() {
         final List<String> told = new ArrayList<>();
         final ExchangeView view = new ExchangeView();
         final StateMachineFixture exchange = new StateMachineFixture(view, 2);

@@ -39,7 +39,7 @@ class FundEventsTest {
     }
 
     @Test
-    void shouldTellOfADeposit() {
+    void shouldReportADeposit() {
         final BalanceChangedEncoder event = new BalanceChangedEncoder().wrap(buffer, 0);
         event.account(1001).accountSequence(1).assetId(DEC).kind(BalanceChangeKind.DEPOSIT);
         event.amount(500).available(500).held(0).reason("");

@@ -11,17 +11,17 @@ import org.junit.jupiter.api.Test;
 /** Tests the view with random commands of every kind, in both encoding versions. */
 class ViewOfEverythingTest {
     @Test
-    void shouldBeWhatTheStateMachineIs() {
+    void shouldMatchTheStateMachine() {
         Property.tries(25).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
     }
 
     @Test
-    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion3() {
+    void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion3() {
         Property.tries(5).check(seeds(), seed -> check(seed, 2));
     }
 
     @Test
-    void shouldBeWhatTheStateMachineIsBeforeTheSwitchToEncodingVersion2() {
+    void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion2() {
         Property.tries(5).check(seeds(), seed -> check(seed, 1));
     }
 

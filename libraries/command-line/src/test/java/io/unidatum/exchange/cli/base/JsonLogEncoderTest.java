@@ -16,7 +16,7 @@ class JsonLogEncoderTest {
     private final JsonLogEncoder encoder = new JsonLogEncoder();
 
     @Test
-    void shouldMakeFieldsOfWhatTheMessageNames() throws IOException {
+    void shouldLogNamedValuesAsFields() throws IOException {
         final JsonNode line =
                 encode("event=request_failed request_id=5f0c6e1d advice=\"ask, then wait\" level=9", null);
 

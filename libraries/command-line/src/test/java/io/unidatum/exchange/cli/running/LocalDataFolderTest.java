@@ -14,7 +14,7 @@ class LocalDataFolderTest {
     private Path temporary;
 
     @Test
-    void shouldSayWhichSettingToChangeWhenTheFolderCannotBeWritten() throws Exception {
+    void shouldNameTheSettingToChangeWhenTheFolderCannotBeWritten() throws Exception {
         final Path file = Files.createFile(temporary.resolve("file"));
 
         assertThatThrownBy(() -> new LocalDataFolder(file.resolve("data")).create())
@@ -23,7 +23,7 @@ class LocalDataFolderTest {
     }
 
     @Test
-    void shouldNotMoveIntoAFolderWithOtherThingsInIt() throws Exception {
+    void shouldRefuseAFolderThatContainsOtherFiles() throws Exception {
         Files.createFile(temporary.resolve("thesis.txt"));
 
         assertThatThrownBy(() -> new LocalDataFolder(temporary).create())
@@ -32,7 +32,7 @@ class LocalDataFolderTest {
     }
 
     @Test
-    void shouldBeLockedByOneAtATime() throws Exception {
+    void shouldAllowOneLockHolderAtATime() throws Exception {
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         final var lock = folder.lock();
@@ -46,7 +46,7 @@ class LocalDataFolderTest {
     }
 
     @Test
-    void shouldEraseOnlyWhatIsMarkedAsAnExchanges() throws Exception {
+    void shouldEraseOnlyAMarkedDataFolder() throws Exception {
         final Path kept = Files.createFile(temporary.resolve("kept"));
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();

@@ -22,7 +22,7 @@ class ProcessListTest {
     }
 
     @Test
-    void shouldKnowALivingProcessAndNotADeadOne() throws Exception {
+    void shouldDistinguishALiveProcessFromADeadOne() throws Exception {
         final Process process = sleeper();
         final ProcessIdentity identity = ProcessIdentity.of(process.pid()).orElseThrow();
 
@@ -34,7 +34,7 @@ class ProcessListTest {
     }
 
     @Test
-    void shouldNotTakeAnotherProcessForOneThatHadItsPid() throws Exception {
+    void shouldNotBeMisledByAReusedPid() throws Exception {
         final Process process = sleeper();
         final ProcessIdentity real = ProcessIdentity.of(process.pid()).orElseThrow();
         final ProcessIdentity earlier = new ProcessIdentity(process.pid(), real.start() + "0");
@@ -44,7 +44,7 @@ class ProcessListTest {
     }
 
     @Test
-    void shouldReadBackWhatWasListed() throws Exception {
+    void shouldReadBackTheListedProcesses() throws Exception {
         final Path file = folder.resolve("pids");
         final PidFile pids = PidFile.begin(file);
         final ProcessIdentity gateway = ProcessIdentity.of(sleeper().pid()).orElseThrow();
@@ -68,7 +68,7 @@ class ProcessListTest {
     }
 
     @Test
-    void shouldPassOverLinesThatMakeNoSense() throws Exception {
+    void shouldSkipMalformedLines() throws Exception {
         final Path file =
                 Files.writeString(folder.resolve("pids"), "gateway x y\nnonsense\n\nnode-0 12345678901234567890 a\n");
 

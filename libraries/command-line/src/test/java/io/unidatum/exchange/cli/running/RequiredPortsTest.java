@@ -52,7 +52,7 @@ class RequiredPortsTest {
     }
 
     @Test
-    void shouldSayThatAHostIsUnknown() {
+    void shouldReportAnUnknownHost() {
         assertThatThrownBy(() -> new RequiredPorts()
                         .tcp("no-such-host.invalid", 1, "REST_PORT")
                         .run())

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class DecoinSettingsTest {
     @Test
-    void shouldTakeNoneForAnExchangeWithoutDecoin() {
+    void shouldAcceptNoneForAnExchangeWithoutDecoin() {
         final DecoinSettings settings = new DecoinSettings();
         assertThat(settings.isOn()).isTrue();
         final SettingField url = SettingField.of(settings).get(0);

@@ -186,7 +186,7 @@ class DriverLoopTest {
     }
 
     @Test
-    void shouldThrowWhatATaskThrew() {
+    void shouldRethrowATasksException() {
         assertThatThrownBy(() -> loop.call(() -> {
                     throw new IllegalStateException("as it was");
                 }))

@@ -73,7 +73,7 @@ class WaitScheduleTest {
     }
 
     @Test
-    void shouldNotTakeASignalLateInALongWaitForATimeout() {
+    void shouldNotMistakeASignalLateInALongWaitForATimeout() {
         for (int i = 0; i < 10; i++) {
             schedule.onWait(nowNs, nowNs + 30 * MS, 100);
             nowNs += 30 * MS;

@@ -22,7 +22,7 @@ class WakingIdleTest {
     }
 
     @Test
-    void shouldBeWokenByAnyWorkWhileItWaitsAmidItsOwn() {
+    void shouldBeWokenByAnyWorkDuringANestedWait() {
         assertThat(isWokenAfter(idle::idle)).isTrue();
         assertThat(isWokenAfter(() -> idle.idle(0))).isFalse();
     }

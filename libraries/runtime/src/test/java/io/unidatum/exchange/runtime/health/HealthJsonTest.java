@@ -91,7 +91,7 @@ class HealthJsonTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "[]", "{\"status\":\"UP\",\"term\":\"four\"}", "{\"error\":{}}"})
-    void shouldNotTakeAMalformedResponseForAHealthyOne(final String body) throws IOException {
+    void shouldNotMistakeAMalformedResponseForAHealthyOne(final String body) throws IOException {
         assertThatThrownBy(() -> read(body, NodeHealth.class)).isInstanceOf(IOException.class);
 
         final NodeHealth health = HealthJson.readOrEmpty(JSON.readTree(body), NodeHealth.class);

@@ -72,7 +72,7 @@ class BoundedVertxClientTest {
     }
 
     @Test
-    void shouldTellACallThatWasNeverSentFromOneThatBrokeOff() throws IOException {
+    void shouldDistinguishAnUnsentCallFromAnInterruptedOne() throws IOException {
         final Future<BoundedVertxClient.Response> first;
         try (StallingServer server = new StallingServer(Mode.HEADERS_ONLY)) {
             first = client.get(server.url().toString(), LONG);

@@ -33,7 +33,7 @@ class SettingFieldTest {
     private final List<SettingField> settings = SettingField.of(options);
 
     @Test
-    void shouldTellWhatIsDeclared() {
+    void shouldDescribeTheDeclaredSettings() {
         assertThat(settings).extracting(SettingField::name).containsExactly("REST_PORT", "DRAIN_MS", "HOST", "COLOUR");
         assertThat(settings).extracting(SettingField::defaultText).containsExactly("8000", "5000", null, "red");
         assertThat(settings)
@@ -46,7 +46,7 @@ class SettingFieldTest {
     }
 
     @Test
-    void shouldSetWhatItReads() {
+    void shouldAssignParsedValues() {
         final List<String> texts = List.of(" 8001 ", "20", "example.com", "Green");
         for (int i = 0; i < texts.size(); i++) {
             settings.get(i).set(settings.get(i).parse(texts.get(i)));
@@ -58,7 +58,7 @@ class SettingFieldTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNotAllowed() {
+    void shouldRefuseDisallowedValues() {
         final List<String> texts = List.of("65536", "-1", "a b", "blue");
         for (int i = 0; i < texts.size(); i++) {
             final SettingField setting = settings.get(i);

@@ -136,7 +136,7 @@ class SiteLeaseTest {
     }
 
     @Test
-    void shouldHearOfTheRevocationFromStandbysThatHaveBecomeNodes() throws Exception {
+    void shouldLearnOfTheRevocationFromStandbysThatHaveBecomeNodes() throws Exception {
         enrolled().close();
         revoke(STANDBYS);
         silence(STANDBYS);
@@ -190,7 +190,7 @@ class SiteLeaseTest {
     }
 
     @Test
-    void shouldNotTakeASubsetOfTheStandbysForAMajority() throws Exception {
+    void shouldNotMistakeASubsetOfTheStandbysForAMajority() throws Exception {
         silence(WITNESS);
 
         final SiteLease lease = lease(holder(SITE_A, 1, "node"), 1, 1);

@@ -14,7 +14,7 @@ class SlewedClockTest {
     private final SlewedClock clock = new SlewedClock(() -> wall, () -> ticks);
 
     @Test
-    void shouldTellTheSystemsTimeWhileNobodySetsIt() {
+    void shouldFollowTheSystemClockWhileItIsNotSet() {
         for (int i = 0; i < 1_000; i++) {
             pass(MS);
             assertThat(clock.time()).isEqualTo(wall);

@@ -11,7 +11,7 @@ class SteadyClockTest {
     private final AtomicLong ticksNs = new AtomicLong(-5);
 
     @Test
-    void shouldTellTheTimeThatHasPassedHoweverTheSystemsClockIsSet() {
+    void shouldMeasureElapsedTimeHoweverTheSystemClockIsSet() {
         final SteadyClock clock = new SteadyClock(wallMs::get, ticksNs::get);
         assertThat(clock.time()).isEqualTo(1_700_000_000_000L);
         wallMs.addAndGet(TimeUnit.HOURS.toMillis(1));

@@ -65,7 +65,7 @@ class TracingTest {
     }
 
     @Test
-    void shouldTellNoMoreThanIsAllowedInASecond() {
+    void shouldLimitTheSpansPerSecond() {
         try (Tracing tracing = Tracing.launch("gateway", new TraceSettings(endpoint, 1, 3))) {
             for (int i = 0; i < 10; i++) {
                 tracing.recordSpan(HIGH, LOW + i, step("step" + i, true));

@@ -36,7 +36,7 @@ class AuthenticationOverRestTest {
     }
 
     @Test
-    void shouldCarryOutASignedOrderForTheKeysAccount() {
+    void shouldExecuteASignedOrderForTheKeysAccount() {
         final Response placed = rest.signed(trader, "POST", ORDERS, BODY, null);
 
         assertThat(placed.status()).isEqualTo(201);
@@ -50,7 +50,7 @@ class AuthenticationOverRestTest {
     }
 
     @Test
-    void shouldNotCarryOutTheSameSignedRequestTwice() {
+    void shouldApplyASignedRequestOnlyOnce() {
         final String timestamp = Long.toString(System.currentTimeMillis());
 
         final Response first = rest.signed(trader, timestamp, "POST", ORDERS, BODY, null);
@@ -81,7 +81,7 @@ class AuthenticationOverRestTest {
     }
 
     @Test
-    void shouldSignTheIdempotencyKeyToo() {
+    void shouldCoverTheIdempotencyKeyWithTheSignature() {
         final String timestamp = Long.toString(System.currentTimeMillis());
         final String signature = RestClient.signature(trader, 1, timestamp, "POST", ORDERS, BODY, null);
         final RestClient overheard = rest.with("X-API-Key", Long.toString(trader))
@@ -98,7 +98,7 @@ class AuthenticationOverRestTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNotProperlySigned() {
+    void shouldRefuseBadlySignedRequests() {
         final String now = Long.toString(System.currentTimeMillis());
         final String good = RestClient.signature(trader, 1, now, "GET", BALANCE, null, null);
         final RestClient keyed = rest.with("X-API-Key", Long.toString(trader)).with("X-Timestamp", now);

@@ -26,7 +26,7 @@ class KeyAddressTest {
     private static final String ELSEWHERE = "203.0.113.7";
 
     @Test
-    void shouldLetKeysInFromTheirAddressesAtEveryDoor() throws IOException {
+    void shouldEnforceAKeysAllowedAddressesInEveryProtocol() throws IOException {
         final long near = SANDBOX.exchange().createApiKey(26011, "127.0.0.0/8");
         final long far = SANDBOX.exchange().createApiKey(26011, ELSEWHERE);
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {

@@ -44,7 +44,7 @@ class ReadingKeyTest {
     };
 
     @Test
-    void shouldBeToldOverEachProtocolThatItCannotTrade() throws IOException {
+    void shouldBeRefusedTradingInEveryProtocol() throws IOException {
         final long key = SANDBOX.exchange().createApiKey(19011, false, true);
         final EdgeGateway gateway = SANDBOX.sharedGateway();
         final RestClient rest = SANDBOX.rest();

@@ -81,7 +81,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldTradeForTheAccountOfTheKeyWhateverTheCommandSays() throws Exception {
+    void shouldAlwaysActForKeysAccount() throws Exception {
         final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (BinaryTrader maker = new BinaryTrader(keyed(key), gateway.binaryPort())) {
             maker.loggedOn();
@@ -129,7 +129,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldHearOfItsAccountAndResumeWhereItLeftOff() throws Exception {
+    void shouldSendAnAccountsEventsAndResumeAfterASequence() throws Exception {
         final long sequence;
         final long orderId;
         try (BinaryTrader maker =
@@ -165,7 +165,7 @@ class BinaryGatewayTest {
 
     @Test
     @SuppressWarnings("try")
-    void shouldGoOnAtAnotherGatewayUnderTheSameRequestIdsAndTheSameLogicalConnection() throws Exception {
+    void shouldContinueAtAnotherGatewayWithSameRequestIdsAndConnection() throws Exception {
         final EdgeGateway first = SANDBOX.gateway(ctx -> ctx.binary.port = 0);
         try (BinaryTrader maker = new BinaryTrader(
                 new BinaryClientContext().testAccount(ACCOUNT).cancelOnDisconnect(0, TimeUnit.SECONDS.toNanos(60)),
@@ -211,7 +211,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldRefuseWhoCannotProveTheKeyAndWhoSendsAnOldProof() throws Exception {
+    void shouldRefuseInvalidKeysAndReplayedLogons() throws Exception {
         final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         final long off = SANDBOX.exchange().createApiKey(ACCOUNT, true, false);
         final byte[] overheard;
@@ -253,7 +253,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldTakeNeitherAdministrationNorMessagesBeforeALogon() throws Exception {
+    void shouldRefuseAdminCommandsAndMessagesBeforeLogon() throws Exception {
         final UnsafeBuffer command = new UnsafeBuffer(new byte[256]);
         final CreateAccountEncoder create =
                 new CreateAccountEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder());
@@ -280,7 +280,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoFrameAndWhoSaysNothing() throws Exception {
+    void shouldRefuseInvalidFramingAndLogonTimeouts() throws Exception {
         try (RawBinaryClient http = connect()) {
             assertThat(http.write("GET / HTTP/1.1\r\n\r\n".getBytes()).fatalReject())
                     .isEqualTo(RejectCode.BAD_ENCODING);
@@ -306,7 +306,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldBoundSessionsAndWhatIsUnderWay() throws Exception {
+    void shouldBoundTheSessionsAndInFlightCommands() throws Exception {
         try (EdgeGateway small = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxSessions = 3;
@@ -351,7 +351,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldSpeakTlsOutsideTheDevelopmentModeAndNothingElse(@TempDir final Path folder) throws Exception {
+    void shouldDemandTlsOutsideTheDevelopmentMode(@TempDir final Path folder) throws Exception {
         final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (EdgeGateway open = SANDBOX.gateway(ctx -> {
             ctx.testAccounts = false;
@@ -381,7 +381,7 @@ class BinaryGatewayTest {
     }
 
     @Test
-    void shouldDisconnectWhoDoesNotRead() throws Exception {
+    void shouldDisconnectASlowConsumer() throws Exception {
         try (EdgeGateway small = SANDBOX.gateway(ctx -> {
                     ctx.binary.port = 0;
                     ctx.binary.queueBytes = 64 * 1024;
@@ -406,7 +406,7 @@ class BinaryGatewayTest {
 
     @Test
     @SuppressWarnings("try")
-    void shouldKnowThatNothingWasSentToAGatewayThatIsNotThere() throws Exception {
+    void shouldReportNoEffectWhenTheGatewayIsUnreachable() throws Exception {
         final int nobody = FreePorts.basePort(1);
         try (BinaryTrader maker = new BinaryTrader(new BinaryClientContext().testAccount(ACCOUNT), nobody)) {
             final CompletableFuture<Result> outcome = maker.submit(order(BTC_USD, Side.BUY, PRICE, "nowhere"));

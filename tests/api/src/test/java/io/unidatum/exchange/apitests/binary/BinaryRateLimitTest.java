@@ -23,7 +23,7 @@ class BinaryRateLimitTest {
     private static final int SENT = 1_000;
 
     @Test
-    void shouldRefuseWhatIsTooMuchAndTakeTheRest() throws Exception {
+    void shouldRefuseOnlyTheCommandsAboveTheLimit() throws Exception {
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.binary.port = 0;
             ctx.binary.maxCommandsPerSecond = PER_SECOND;

@@ -101,7 +101,7 @@ class BinaryResumeTest {
     }
 
     @Test
-    void shouldSayThatFillsAreMissingIfTheLedgerCannotBeRead() throws IOException {
+    void shouldReportMissingFillsIfTheLedgerCannotBeRead() throws IOException {
         try (RawMaker maker = new RawMaker(withoutLedger, MAKER, sequence)) {
             assertThat(all(maker.events(), EventsStartDecoder::new))
                     .extracting(EventsStartDecoder::kind, EventsStartDecoder::fillsMissingAfter)

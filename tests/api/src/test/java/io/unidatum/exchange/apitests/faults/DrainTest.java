@@ -82,7 +82,7 @@ class DrainTest {
     }
 
     @Test
-    void shouldOutlastTwoHealthChecksOfItsLoadBalancerThoughNobodyAsks() {
+    void shouldDrainForTwoHealthCheckIntervalsEvenWhenIdle() {
         final EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.tlsByProxy = true;
             ctx.nanoClock = () -> nowNs.addAndGet(stepNs);

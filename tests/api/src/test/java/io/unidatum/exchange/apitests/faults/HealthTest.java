@@ -39,7 +39,7 @@ class HealthTest {
     private volatile Map<String, Object> decoin = SETTLING;
 
     @Test
-    void shouldTellTheTruthAboutEachComponentAsItGoesAndComesBack() throws IOException {
+    void shouldReportEachComponentsFailureAndRecovery() throws IOException {
         final int redisPort = FreePorts.basePort(1);
         final int ledgerPort = FreePorts.basePort(1);
         RedisServer redis = redis(redisPort);
@@ -72,7 +72,7 @@ class HealthTest {
             assertThat(healthy.at("/components/decoin/settlement/height").asLong())
                     .isEqualTo(5);
 
-            shouldLeaveWithoutItsRoleAndStayWhileMarketsAreHalted(exchange, rest);
+            shouldBecomeUnhealthyWithoutItsRoleButNotWhileMarketsAreHalted(exchange, rest);
 
             redis.stop();
             awaitHealth(rest, "redis is gone", health -> isDown(health, "redis"));
@@ -114,7 +114,7 @@ class HealthTest {
 
     @Test
     @Slow
-    void shouldTellTheTruthAsMembersGoAndComeBack() {
+    void shouldReportEachMembersFailureAndRecovery() {
         try (Exchange exchange = Exchange.launch(3);
                 EdgeGateway gateway = exchange.gateway(ctx -> {})) {
             final RestClient rest = new RestClient(gateway.restPort());
@@ -125,7 +125,7 @@ class HealthTest {
         }
     }
 
-    private static void shouldLeaveWithoutItsRoleAndStayWhileMarketsAreHalted(
+    private static void shouldBecomeUnhealthyWithoutItsRoleButNotWhileMarketsAreHalted(
             final Exchange exchange, final RestClient rest) {
         final byte[] key = exchange.cluster().gatewayKey().publicKey();
         exchange.operate(TestCommands.setPrincipal(key, Role.GATEWAY, false));
@@ -206,7 +206,7 @@ class HealthTest {
                 .isEqualTo(200);
         await("a warning")
                 .until(() -> listener.next("warning").path("warning").asText().contains("does not answer"));
-        shouldTakeCancelsAloneUntilItKnowsWhichKeysAreGood(exchange, key);
+        shouldAcceptOnlyCancelsUntilTheKeysAreLoaded(exchange, key);
 
         exchange.cluster().start(follower);
         exchange.cluster().start(leader);
@@ -221,7 +221,7 @@ class HealthTest {
     /**
      * A gateway that starts now cannot query the journal's end, so it cannot rule out that the key has been revoked.
      */
-    private static void shouldTakeCancelsAloneUntilItKnowsWhichKeysAreGood(final Exchange exchange, final long key) {
+    private static void shouldAcceptOnlyCancelsUntilTheKeysAreLoaded(final Exchange exchange, final long key) {
         try (EdgeGateway late = exchange.startGateway(ctx -> ctx.limits.leaderTimeout = Duration.ofMillis(2_500))) {
             final RestClient trader = new RestClient(late.restPort());
             final String orders = "/api/v1/orders";

@@ -24,7 +24,7 @@ class LostHistoryTest {
     private static final String CODE = "HISTORY_LOST";
 
     @Test
-    void shouldStopServingAndSayWhy() throws IOException {
+    void shouldStopServingAndReportTheReason() throws IOException {
         try (Exchange exchange = Exchange.launch(1);
                 Books books = new Books(exchange)) {
             final ClusterRollback rollback = ClusterRollback.prepare(exchange.cluster());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a gateway that starts while no member of the cluster is running. */
 class NoClusterTest {
     @Test
-    void shouldServeWithoutAClusterAndSayThatItTakesNoOrders() {
+    void shouldServeWithoutAClusterAndReportThatItTakesNoOrders() {
         final GatewayContext ctx = new GatewayContext();
         ctx.members = MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1));
         ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));

@@ -70,7 +70,7 @@ class RestartsUnderLoadTest {
     }
 
     @Test
-    void shouldTellTheTruthOrThatItCannot() {
+    void shouldRespondCorrectlyOrReportUnavailability() {
         for (int i = 0; i < RESTARTS; i++) {
             trading.awaitOrders(10 + random.nextInt(40));
             final boolean isLedgerAway = i % 4 == 2;
@@ -92,7 +92,7 @@ class RestartsUnderLoadTest {
     }
 
     @Test
-    void shouldTellTheTruthAfterItsProcessWasKilledOrSuspended(@TempDir final Path folder) throws Exception {
+    void shouldReturnNoStaleDataAfterACrashOrAPause(@TempDir final Path folder) throws Exception {
         try (GatewayProcess gateway = new GatewayProcess(exchange, books.postgresUrl(), READ_WAIT, folder)) {
             for (int i = 0; i < KILLS; i++) {
                 trading.awaitOrders(10 + random.nextInt(40));

@@ -163,7 +163,7 @@ abstract class FirmCases {
     }
 
     @Test
-    void shouldPreviewWhatTheFirmDoesToASubAccountsOrder() {
+    void shouldPredictTheEffectOfTheFirmOnASubAccountsOrder() {
         final RestClient master = rest.as(1008);
         final long desk = subAccount(1008, "Desk");
         final long key = key(desk);
@@ -271,7 +271,7 @@ abstract class FirmCases {
     }
 
     @Test
-    void shouldTellAMakerOfItsProtectionAndOfTransfers() throws Exception {
+    void shouldInformAMakerOfMakerProtectionAndTransfers() throws Exception {
         final RestClient maker = rest.as(1010);
         final long key = key(1010);
         final String quote = order("BTC/USD", "buy", "1", "50", ",'post_only':true");
@@ -336,7 +336,7 @@ abstract class FirmCases {
     }
 
     @Test
-    void shouldCopyAWholeFirmLiveAndWhatItMissed(@TempDir final Path folder) {
+    void shouldReportAFirmsMissedAndLiveFills(@TempDir final Path folder) {
         final RestClient master = rest.as(1011);
         final long key = key(1011);
         final long old = subAccount(1011, "Old");

@@ -50,7 +50,7 @@ class FixExecutionsTest {
     }
 
     @Test
-    void shouldTellTheSameLiveAndFromTheTablesAndFromAnyPositionOn() {
+    void shouldReportTheSameExecutionsLiveAndFromAnyStoredPosition() {
         try (FollowedAccounts accounts =
                         new FollowedAccounts(SANDBOX.exchange().cluster(), SANDBOX.books(), List.of(DEC_USD));
                 FollowedAccounts.Told live = accounts.follow(ACCOUNTS, 0)) {

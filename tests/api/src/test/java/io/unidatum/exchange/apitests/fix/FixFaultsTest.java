@@ -292,7 +292,7 @@ class FixFaultsTest {
     }
 
     @Test
-    void shouldSayWhyWhilePostgresIsAwayAndGoOnAfterwards() {
+    void shouldAnnounceAPostgresOutageAndResumeAfterIt() {
         try (FixTrader trader = new FixTrader("STORE", 52008, null, gateway.fixPort(FixPurpose.ORDERS))) {
             trader.awaitLogon();
             trader.send("D", "11=s1|55=DEC52USD|54=1|40=2|38=1|44=30");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 class FixNoticesTest {
     @Test
-    void shouldTellOfArchivedReportsAndOfALostCluster() throws SQLException {
+    void shouldAnnounceArchivedReportsAndALostCluster() throws SQLException {
         final Exchange exchange = Exchange.launch(1);
         try (Books books = new Books(exchange);
                 EdgeGateway gateway = exchange.gateway(ctx -> {

@@ -75,7 +75,7 @@ class FixOrdersTest {
     }
 
     @Test
-    void shouldTellOfAnOrderFromItsPlacingToItsEnd() {
+    void shouldReportAnOrderFromAcceptanceToItsEnd() {
         trader.send("D", "11=a1|55=DEC53USD|54=1|40=2|38=3|44=90.5|59=1");
         final Message placed = trader.report("a1", '0');
         assertThat(fields(placed, 39, 38, 44, 151, 14, 54, 55, 59, 636))
@@ -119,7 +119,7 @@ class FixOrdersTest {
     }
 
     @Test
-    void shouldNameWhatIsWrong() {
+    void shouldIdentifyTheOffendingField() {
         trader.send("D", "11=b1|55=DEC53USD|54=1|40=2|38=3|44=90.123456");
         final Message rejected = trader.report("b1", '8');
         assertThat(fields(rejected, 39, 103)).containsExactly("8", "99");
@@ -149,7 +149,7 @@ class FixOrdersTest {
     }
 
     @Test
-    void shouldCancelAllOfASymbolAndAllThereAre() {
+    void shouldMassCancelOneSymbolAndAllSymbols() {
         trader.send("D", "11=c1|55=DEC53USD|54=1|40=2|38=1|44=80");
         trader.send("D", "11=c2|55=DEC53USD|54=1|40=2|38=1|44=81");
         trader.report("c2", '0');
@@ -166,7 +166,7 @@ class FixOrdersTest {
     }
 
     @Test
-    void shouldCancelOnlyWhatTheClientMeans() {
+    void shouldCancelOnlyTheSpecifiedOrder() {
         trader.send("D", "11=f1|55=DEC53USD|54=1|40=2|38=1|44=70");
         final String id = FixTrader.text(trader.report("f1", '0'), 37);
         for (final String wrong : List.of("f2|41=other", "f3|25002=2")) {
@@ -193,7 +193,7 @@ class FixOrdersTest {
      * reason.
      */
     @Test
-    void shouldSayWhyAStopThatComesTooLateSellsNothing() {
+    void shouldStateWhyALateStopDoesNotFill() {
         rest.as(53005).order("buy", "2", "60");
         rest.as(53004).order("sell", "1", "60");
         trader.send("D", "11=g1|55=DEC53USD|54=2|40=3|38=1|99=80");
@@ -313,7 +313,7 @@ class FixOrdersTest {
     }
 
     @Test
-    void shouldTellOfAnEntryAndItsExitsToTheEndOfTheirList() {
+    void shouldReportAnEntryAndItsExitsUntilTheListEnds() {
         trader.send(
                 "E",
                 "25014=o1|1385=2",

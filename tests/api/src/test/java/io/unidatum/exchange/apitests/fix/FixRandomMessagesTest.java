@@ -40,7 +40,7 @@ class FixRandomMessagesTest {
         "MARKET_DATA, 1500, 4402, \\|35=[WXy]\\|",
         "DROP_COPY, 500, 4403, \\|35=j\\|"
     })
-    void shouldAnswerAnythingAndGoOn(final FixPurpose purpose, final int count, final long seed, final String sense) {
+    void shouldSurviveRandomMessages(final FixPurpose purpose, final int count, final long seed, final String sense) {
         final ListAppender<ILoggingEvent> log = new ListAppender<>();
         final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         log.start();

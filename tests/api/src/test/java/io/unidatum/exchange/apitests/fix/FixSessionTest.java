@@ -62,7 +62,7 @@ class FixSessionTest {
                 "an unknown account; FIX.4.4; 35=A|34=1|49=X|52=NOW|56=SPOT|98=0|108=30|141=Y|553=77|",
                 "a key without a signature; FIX.4.4; 35=A|34=1|49=X|52=NOW|56=SPOT|98=0|108=30|141=Y|553=77|95=1|96=x|"
             })
-    void shouldLetNobodyInWith(final String what, final String version, final String fields) {
+    void shouldRejectAnInvalidLogonRequest(final String what, final String version, final String fields) {
         try (RawFixClient client = client()) {
             client.sendText(RawFixClient.framed(version, fields.replace("NOW", RawFixClient.now())));
             final String answer = client.read();
@@ -74,7 +74,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldAskForWhatIsMissingAndTakeItInOrder() {
+    void shouldAskForMissingMessagesAndProcessThemInSequence() {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             client.next(4);
@@ -99,7 +99,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldPassOverWhatWasSentBeforeIfItSaysSo() {
+    void shouldIgnoreAPossibleDuplicate() {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             client.echo();
@@ -224,7 +224,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldSendAgainWhatTheClientAsksFor() {
+    void shouldResendTheRequestedRange() {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             client.send("35=H|", STATUS);
@@ -241,7 +241,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldSayWhichMessagesItCanNoLongerResend() throws SQLException {
+    void shouldStateTheMessagesThatItCanNoLongerResend() throws SQLException {
         final String name = name();
         try (RawFixClient client = new RawFixClient(port(), name);
                 Connection database =
@@ -262,7 +262,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldResetBothNumbersAndGoOnWithThemLater() {
+    void shouldResetBothSequencesAndKeepThem() {
         final String name = name();
         try (RawFixClient client = new RawFixClient(port(), name)) {
             client.logOn(55001);
@@ -288,7 +288,7 @@ class FixSessionTest {
 
     /** QuickFIX for C++ and Python counts every Logout, including those that refuse a Logon. */
     @Test
-    void shouldGoOnBehindWhatAClientHasCounted() {
+    void shouldResumeFromTheSequenceNumberThatTheClientExpects() {
         final String name = name();
         for (int i = 0; i < 3; i++) {
             try (RawFixClient client = new RawFixClient(port(), name)) {
@@ -304,7 +304,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldNotCountWhatStrangersAreToldInAClientsName() {
+    void shouldNotConsumeAClientsSequenceNumbersForRefusedLogons() {
         final String name = name();
         try (RawFixClient stranger = new RawFixClient(port(), name)) {
             stranger.send("35=A|", "98=0|108=30|553=55001|95=5|96=wrong|");
@@ -316,7 +316,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldTellAClientThatHasLostItsNumbersWhatToDo() {
+    void shouldAdviseAClientThatHasLostItsSequence() {
         final String name = name();
         try (RawFixClient client = new RawFixClient(port(), name)) {
             client.logOn(55001);
@@ -402,7 +402,7 @@ class FixSessionTest {
                 "a list with too few entries; 35=E|; 25014=a|1385=1|73=2|11=a|40=2|54=1|55=DEC55USD|; 371=73|",
                 "a message that does not exist; 35=ZZ|; 58=x|; 372=ZZ|"
             })
-    void shouldRejectAndGoOnBehind(final String what, final String type, final String body, final String named) {
+    void shouldRefuseAnIncorrectMessageAndStayLoggedOn(final String what, final String type, final String body, final String named) {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             client.send(type, body);
@@ -414,7 +414,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldPassOverGarbage() {
+    void shouldIgnoreGarbledMessages() {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             final String good = RawFixClient.framed("FIX.4.4", "35=1|" + client.header(2) + "112=x|");
@@ -425,7 +425,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldEndASessionOfAnotherName() {
+    void shouldCloseASessionAfterADifferentCompId() {
         try (FixClock clock = new FixClock();
                 RawFixClient client = client()) {
             client.logOn(55001);
@@ -439,7 +439,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldHaveOneConnectionForASession() {
+    void shouldAcceptOnlyOneConnectionForEachSession() {
         final String name = name();
         try (RawFixClient first = new RawFixClient(port(), name);
                 RawFixClient second = new RawFixClient(port(), name)) {
@@ -452,7 +452,7 @@ class FixSessionTest {
     }
 
     @Test
-    void shouldSendHeartbeatsAndMissThoseOfTheClient() {
+    void shouldSendHeartbeatsAndLogOutASilentClient() {
         try (FixClock clock = new FixClock();
                 RawFixClient client = client()) {
             client.logOn(55001);

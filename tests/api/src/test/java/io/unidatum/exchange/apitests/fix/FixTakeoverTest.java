@@ -92,7 +92,7 @@ class FixTakeoverTest {
     }
 
     @Test
-    void shouldLoseAndDoubleNothingWhenGatewaysDie() throws Exception {
+    void shouldLoseAndDuplicateNothingWhenGatewaysDie() throws Exception {
         try (FixTrader trader = new FixTrader("LIVES", ACCOUNT, null, one.fixPort(), other.fixPort())) {
             trader.awaitLogon();
             final RestClient counterparty = new RestClient(steady.restPort()).as(1006);
@@ -125,7 +125,7 @@ class FixTakeoverTest {
     }
 
     @Test
-    void shouldAnswerEachOrderOnceWhenAGatewayStandsStill() throws Exception {
+    void shouldAnswerEveryOrderOnceWhenAGatewayStalls() throws Exception {
         final List<FixTrader> traders = new ArrayList<>();
         try {
             for (int i = 0; i < 4; i++) {

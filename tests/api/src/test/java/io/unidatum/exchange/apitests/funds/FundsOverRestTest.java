@@ -107,7 +107,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldSayWhenThereIsNoSuchWithdrawal() {
+    void shouldReturn404ForAnUnknownWithdrawalId() {
         serve(
                 "/internal/withdrawals",
                 request -> JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "the account has no withdrawal 8"));
@@ -173,7 +173,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldProveATradeToThoseWhoMadeItOnly() {
+    void shouldProveATradeOnlyToItsParties() {
         serve(
                 "/internal/settlement/trades",
                 Map.of("trade_id", "3", "maker_account", "1002", "taker_account", "1003", "state", "confirmed"));
@@ -191,7 +191,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldSayThatThereIsNoSuchTradeOnceTheLedgerIsUpToDate() {
+    void shouldReportAnUnknownTradeWhenTheLedgerHasCaughtUp() {
         serve(
                 "/internal/settlement/trades",
                 request -> JsonResponse.error(404, "UNKNOWN_TRADE", "there is no trade 4"));
@@ -240,7 +240,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldWaitUntilTheLedgerHasWhatTheCallerWasTold() {
+    void shouldWaitUntilLedgerReachesTheRequestedSequence() {
         final AtomicInteger questions = new AtomicInteger();
         serve(
                 "/internal/withdrawals",
@@ -263,7 +263,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldTellWhatCanBeWithdrawn() {
+    void shouldShowWithdrawalTermsWithTheAssets() {
         final JsonNode assets = rest.get("/api/v1/market/assets").json().get("assets");
 
         assertThat(assets).hasSize(4);
@@ -303,7 +303,7 @@ class FundsOverRestTest {
     }
 
     @Test
-    void shouldSayWhyAWithdrawalIsRefusedAndHoldNothing() {
+    void shouldReportARefusedWithdrawalAndHoldNoFunds() {
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10_000_000L, 100_000_000L));
         final BigDecimal held = dec(rest.as(1011), "held");
 

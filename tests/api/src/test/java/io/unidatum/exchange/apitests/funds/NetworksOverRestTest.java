@@ -112,7 +112,7 @@ class NetworksOverRestTest {
     }
 
     @Test
-    void shouldSayWhatIsWrong() {
+    void shouldExplainInvalidRequests() {
         final RestClient owner = rest.as(1004);
 
         assertRefused(withdraw(owner, "USD", "1", ADDRESS, null), 400, "MISSING_FIELD", "ethereum or arbitrum");
@@ -127,7 +127,7 @@ class NetworksOverRestTest {
     }
 
     @Test
-    void shouldTellWhereDepositsAreStoppedAndPageThemByTheirIds() {
+    void shouldShowWhereDepositsAreStoppedAndPageThemById() {
         final Response assets = rest.get("/api/v1/market/assets");
 
         assertThat(new ApiDescription().differences("GET", "/api/v1/market/assets", assets.status(), assets.json()))
@@ -145,7 +145,7 @@ class NetworksOverRestTest {
     }
 
     @Test
-    void shouldNeverIgnoreANetworkAndKeepWhatItHasHeard() throws IOException {
+    void shouldNeverIgnoreANetworkAndCacheTheKnownNetworks() throws IOException {
         final AtomicBoolean isReady = new AtomicBoolean();
         final StatusServer late =
                 ledger(request -> isReady.get() ? NETWORKS : JsonResponse.error(503, "NO", "not yet"));

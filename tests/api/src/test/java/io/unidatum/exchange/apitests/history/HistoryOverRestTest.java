@@ -76,7 +76,7 @@ class HistoryOverRestTest {
     }
 
     @Test
-    void shouldLoseAndDoubleNothingOnPagesWhileTradingGoesOn() {
+    void shouldNeitherLoseNorRepeatRowsBetweenPagesDuringTrading() {
         final List<String> trades = new ArrayList<>();
         final List<String> fills = new ArrayList<>();
         final long sequence;
@@ -124,7 +124,7 @@ class HistoryOverRestTest {
 
     @Test
     @Slow
-    void shouldReadWhatIsWrittenHoweverFarBehindTheLedgerIs() {
+    void shouldServeCompletePagesHoweverFarBehindTheLedgerIs() {
         books.awaitWritten(trade(7));
         books.stopLedger();
         trade(8);
@@ -150,7 +150,7 @@ class HistoryOverRestTest {
     }
 
     @Test
-    void shouldFindWhatHappenedInAPeriod() {
+    void shouldFilterHistoryByPeriod() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(4));
         final long fromMs = trades.get(trades.size() / 3).timeNs() / NS_PER_MS;
         final long toMs = trades.get(2 * trades.size() / 3).timeNs() / NS_PER_MS;
@@ -181,7 +181,7 @@ class HistoryOverRestTest {
     }
 
     @Test
-    void shouldTellTheCauseOfEachChangeOfABalance() {
+    void shouldListTheCauseOfEachBalanceChange() {
         trade(5);
         final RestClient reader = readers().get(1).as(1003);
         final Map<String, BigDecimal> sums = new TreeMap<>();
@@ -254,7 +254,7 @@ class HistoryOverRestTest {
     }
 
     @Test
-    void shouldWriteFilesWithAllThatThePagesHave() {
+    void shouldExportTheSameRowsAsThePages() {
         final RestClient reader = readers().get(1).as(1002);
         final List<String> ids = new ArrayList<>();
         String after = "0";
@@ -284,7 +284,7 @@ class HistoryOverRestTest {
     }
 
     @Test
-    void shouldNameWhatIsWrongWithAQuestion() {
+    void shouldIdentifyErrorInAnInvalidQuery() {
         final RestClient reader = readers().get(0);
         for (final Map.Entry<String, String> wrong : Map.of(
                         "/api/v1/candles", "MISSING_FIELD",

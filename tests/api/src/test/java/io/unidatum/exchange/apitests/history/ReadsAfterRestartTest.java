@@ -46,7 +46,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldHaveEachClosedOrderOnOnePageWhateverItsSize() {
+    void shouldListEachClosedOrderOnceForAnyPageSize() {
         final RestClient trader = trader(1001);
         final List<String> ids = new ArrayList<>();
         ids.add(0, place(trader, "sell", "1", "150", ""));
@@ -66,7 +66,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldHaveOrdersOnAPageThatGaveWayToLaterClosedOnes() {
+    void shouldListOrdersEvictedByLaterClosedOnes() {
         final RestClient trader = trader(1002);
         final List<String> ids = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
@@ -112,7 +112,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldHaveTheFillsOfOpenOrdersFromBeforeTheSnapshot() {
+    void shouldReturnTheFillsOfOpenOrdersFromBeforeSnapshot() {
         final RestClient maker = trader(1003);
         final RestClient taker = trader(1004);
         final String id = place(maker, "sell", "9", "90", "");
@@ -140,7 +140,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldSayWhenAnOrderHasMoreFillsThanAListGives() {
+    void shouldMarkAnOrderWhoseListOfFillsIsIncomplete() {
         final RestClient maker = trader(1005);
         final String id = place(maker, "sell", "3", "80", "");
         RestClient.Response last = null;
@@ -158,7 +158,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldHaveTheMarketsLastTradesFromBeforeItsStart() {
+    void shouldReturnTheMarketsLastTradesFromBeforeStartup() {
         final RestClient maker = trader(1010);
         final String id = place(maker, "sell", "1", "70", "");
         trader(1011).post("/api/v1/orders/batch", buys("DEC/USD", 60, "0.01", "70"));
@@ -171,7 +171,7 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    void shouldSayThatAnOrderIsClosedAlreadyAfterARestartToo() {
+    void shouldReportAnOrderAsClosedEvenAfterARestart() {
         final RestClient trader = trader(1007);
         final String id = place(trader, "buy", "1", "1", ",\"time_in_force\":\"IOC\",\"client_order_id\":\"gone\"");
         exchange.cluster().takeSnapshot();
@@ -195,7 +195,7 @@ class ReadsAfterRestartTest {
 
     @Test
     @Slow
-    void shouldNotSayThatThereIsNoSuchOrderWhileTheLedgerIsBehind() {
+    void shouldNotReportAnUnknownOrderWhileLedgerIsBehind() {
         final RestClient trader = trader(1009);
         books.awaitWritten(
                 trader.get("/api/v1/account/balance").json().path("sequence").asLong());

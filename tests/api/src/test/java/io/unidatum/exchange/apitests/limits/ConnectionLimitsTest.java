@@ -89,7 +89,7 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void shouldTellAnHttpClientWhyItIsRefusedAndStillServeMonitoring() throws IOException {
+    void shouldReturnTheReasonToAnHttpClientAndStillServeMonitoring() throws IOException {
         final String request = "GET /api/v1/time HTTP/1.1\r\nHost: localhost\r\n\r\n";
         final List<String> responses = new ArrayList<>();
         for (int i = 0; i <= LIMIT; i++) {

@@ -84,7 +84,7 @@ class RateLimitTest {
     }
 
     @Test
-    void shouldTellARetryItsOutcomeBeyondTheLimit() {
+    void shouldReturnARetrysOutcomeEvenAboveLimit() {
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.maxOrdersPerSecondPerAccount = 3;
             ctx.nanoClock = nowNs::get;

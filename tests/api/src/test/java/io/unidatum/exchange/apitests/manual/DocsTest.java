@@ -58,7 +58,7 @@ class DocsTest {
     }
 
     @Test
-    void shouldTellProgramsToSignUpWhereThereAreNoTestAccounts() {
+    void shouldDirectProgramsToSignUpWhereThereAreNoTestAccounts() {
         assertThat(client.get("/llms.txt").http().body())
                 .contains("POST /api/v1/people", "/api/v1/account/fills", "/docs/errors.json")
                 .doesNotContain("X-Test-Account");
@@ -66,7 +66,7 @@ class DocsTest {
 
     @Test
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
-    void shouldFindWhatOneLooksFor() {
+    void shouldFindPagesBySearchAndAnchor() {
         try (Browser browser = Browser.launch()) {
             browser.size(1280, 900).open("http://127.0.0.1:" + gateway.restPort() + "/docs");
             browser.awaitText("h1", "The exchange's manual");

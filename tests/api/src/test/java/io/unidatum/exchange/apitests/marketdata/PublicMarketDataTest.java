@@ -188,7 +188,7 @@ class PublicMarketDataTest {
     }
 
     @Test
-    void shouldKeepTheBestOrdersOfADeepBookAndGiveAReaderThatPausedOneSnapshotForWhatItMissed() throws IOException {
+    void shouldKeepTheBestOrdersOfADeepBookAndGiveAStalledReaderOneSnapshot() throws IOException {
         final String order =
                 "{\"symbol\":\"ETH27/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
         for (int i = 0; i < 16; i++) {
@@ -287,7 +287,7 @@ class PublicMarketDataTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithASubscription() throws IOException {
+    void shouldExplainInvalidSubscriptionsWithAReason() throws IOException {
         try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
             assertThat(result(client.write(subscribe("NO/SUCH", DataChannel.TRADES, 0))))
                     .isEqualTo(SubscriptionResult.UNKNOWN_SYMBOL);

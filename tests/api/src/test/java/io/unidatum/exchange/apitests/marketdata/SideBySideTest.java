@@ -27,7 +27,7 @@ class SideBySideTest {
             "{\"symbol\":\"DEC34/BTC34\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":0.001}";
 
     @Test
-    void shouldGoOnAtTheOtherGatewayAsIfItWereTheSame() {
+    void shouldContinueSeamlesslyAtTheOtherGateway() {
         final RestClient there = SANDBOX.rest().as(34005);
         final Response first;
         final String order;
@@ -49,7 +49,7 @@ class SideBySideTest {
     }
 
     @Test
-    void shouldTellSubscribersEverythingOnceWhilePublishersComeAndGo() throws Exception {
+    void shouldDeliverEachUpdateOnceWhilePublishersRestart() throws Exception {
         final int secondPort = FreePorts.basePort(1);
         final int firstPort = FreePorts.basePort(1);
         final List<String> feeds = List.of("127.0.0.1:" + firstPort, "127.0.0.1:" + secondPort);

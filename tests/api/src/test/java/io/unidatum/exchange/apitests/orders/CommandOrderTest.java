@@ -65,7 +65,7 @@ class CommandOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldCancelAllThatWasPlacedBeforeAndNothingAfter(final Transport transport) {
+    void shouldCancelAllEarlierOrdersAndNoLaterOnes(final Transport transport) {
         assertThat(pipeline(transport, place(name, 31), CANCEL_ALL, place("kept-" + name, 32)))
                 .containsOnly(200);
 
@@ -148,7 +148,7 @@ class CommandOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldGoOnAfterRequestsThatSendNoCommand(final Transport transport) {
+    void shouldResumeAfterRequestsThatSendNoCommand(final Transport transport) {
         assertThat(pipeline(transport, place(name, -1), CANCEL_ALL, place(name, 31)))
                 .containsExactly(400, 400, 200);
     }
@@ -203,7 +203,7 @@ class CommandOrderTest {
     }
 
     @Test
-    void shouldPassOverAnOrderThatHoldsACancelUpForTooLong() {
+    void shouldBypassAnOrderThatBlocksACancelTooLong() {
         try (EdgeGateway hasty = SANDBOX.gateway(ctx -> ctx.limits.readWait = Duration.ofMillis(100));
                 Http2Client client = new Http2Client(hasty.restPort())) {
             final Call place = client.begin("POST", ORDERS);

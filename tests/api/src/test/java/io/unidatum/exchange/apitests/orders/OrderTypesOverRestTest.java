@@ -50,7 +50,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldHoldAStopBackUntilTheLastPriceIsThere() {
+    void shouldDelayAStopUntilTheLastPriceTriggersIt() {
         final Response waiting = order(trader, "sell", "\"type\":\"STOP\",\"quantity\":1,\"stop_price\":0.0095");
         assertThat(waiting.status()).isEqualTo(201);
         assertThat(waiting.text("type")).isEqualTo("stop");
@@ -79,7 +79,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldTakeEveryTypeThatWaitsAndCancelIt() {
+    void shouldPlaceAndCancelEachTriggerOrderType() {
         final String[] orders = {
             "\"type\":\"stop-limit\",\"quantity\":1,\"stop_price\":0.0095,\"price\":0.0094",
             "\"type\":\"take_profit\",\"quantity\":1,\"stop_price\":\"0.0105\"",
@@ -102,7 +102,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldShowAnIcebergsTipAlone() {
+    void shouldPublishOnlyAnIcebergsVisiblePart() {
         final Response iceberg =
                 order(seller, "sell", "\"type\":\"limit\",\"quantity\":10,\"price\":0.0110,\"display_quantity\":2");
         assertThat(iceberg.text("display_quantity")).isEqualTo("2");
@@ -119,7 +119,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldFillOrKillEndTheDayAndRefuseAPastExpiry() {
+    void shouldHandleFillOrKillAndDayOrdersAndRefuseAPastExpiry() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0110");
         final Response killed =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110,\"time_in_force\":\"fok\"");
@@ -162,7 +162,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldRefuseWhatWouldTakeOrHasNothingToReduce() {
+    void shouldRejectPostOnlyThatWouldTakeAndAReduceOnlyOrderWithoutAPosition() {
         order(seller, "sell", "\"type\":\"limit\",\"quantity\":2,\"price\":0.0110");
         final Response takes =
                 order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110,\"post_only\":true");
@@ -192,7 +192,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
-    void shouldPreventSelfTradesAsTheOrderSays() {
+    void shouldApplyTheOrdersSelfTradeMode() {
         final Response resting = order(trader, "sell", "\"type\":\"limit\",\"quantity\":3,\"price\":0.0110");
         final Response decrementing = order(
                 trader,

@@ -147,7 +147,7 @@ class OrdersOverRestTest {
     }
 
     @Test
-    void shouldCancelByEitherIdAndSayWhatIsClosed() {
+    void shouldCancelByEitherIdAndReportAnOrderThatIsClosed() {
         final String first = buyer.order("buy", "1", "50").text("order_id");
         buyer.post(
                 "/api/v1/orders",
@@ -258,7 +258,7 @@ class OrdersOverRestTest {
     }
 
     @Test
-    void shouldNameWhatIsWrongWithAStableCode() {
+    void shouldAnswerInvalidOrdersWithAStableCode() {
         final String start = "{\"symbol\":\"DEC16/USD\",\"side\":\"buy\",\"type\":\"limit\",";
         expect(400, "MALFORMED_JSON", "");
         expect(400, "MALFORMED_JSON", "{");
@@ -357,7 +357,7 @@ class OrdersOverRestTest {
     }
 
     @Test
-    void shouldTellAboutTheAccount() {
+    void shouldReportTheStateOfAccount() {
         final RestClient client = rest.as(16004);
         client.order("sell", "2", "200");
 

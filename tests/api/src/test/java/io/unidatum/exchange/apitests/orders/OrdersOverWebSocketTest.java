@@ -30,7 +30,7 @@ class OrdersOverWebSocketTest {
     }
 
     @Test
-    void shouldPlaceAmendAndCancelWithRestsOwnAnswers() {
+    void shouldPlaceAmendAndCancelWithTheSameResponsesAsRest() {
         try (WsClient client = connect()) {
             final JsonNode placed = ask(client, "\"type\":\"place\",\"order\":" + ORDER);
             assertThat(placed.get("status").asInt()).isEqualTo(201);
@@ -49,7 +49,7 @@ class OrdersOverWebSocketTest {
     }
 
     @Test
-    void shouldCarryOutAMessageThatIsSentAgainOnce() {
+    void shouldProcessADuplicateMessageOnce() {
         try (WsClient client = connect();
                 WsClient other = connect()) {
             final String message = "\"type\":\"place\",\"idempotency_key\":\"ws-once\",\"order\":" + ORDER;
@@ -84,7 +84,7 @@ class OrdersOverWebSocketTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongAndDoNothing() {
+    void shouldRejectInvalidMessagesWithoutEffect() {
         try (WsClient client = connect()) {
             assertThat(code(client, "\"type\":\"place\",\"order\":{\"symbol\":\"DEC17/USD\"}"))
                     .isEqualTo("MISSING_FIELD");
@@ -106,7 +106,7 @@ class OrdersOverWebSocketTest {
     }
 
     @Test
-    void shouldTakeOrdersByTheHundredAndCancelThemWithTheirConnection() {
+    void shouldAcceptBurstsOfOrdersAndCancelThemOnDisconnect() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.send("{\"type\":\"auth\",\"account\":\"17004\",\"cancel_on_disconnect\":true,\"grace_ms\":0}");
             client.next("authenticated");

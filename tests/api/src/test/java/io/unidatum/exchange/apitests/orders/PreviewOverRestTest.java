@@ -27,7 +27,7 @@ class PreviewOverRestTest {
     }
 
     @Test
-    void shouldSayWhatHappensThen() {
+    void shouldPredictOutcomeOfAnOrder() {
         // Sets a last price below the stop price.
         final String first =
                 "{\"symbol\":\"ETH18/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":100}";
@@ -60,7 +60,7 @@ class PreviewOverRestTest {
     }
 
     @Test
-    void shouldRefuseWhatWouldBeRefusedWithTheSameError() {
+    void shouldRefuseWithTheSameErrorAsARealOrder() {
         // No test trades ETH for 18006, so it has no position to reduce.
         for (final String order : List.of(
                 "\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1000000,\"price\":100000",

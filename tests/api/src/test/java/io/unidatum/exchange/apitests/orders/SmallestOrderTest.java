@@ -52,7 +52,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldBeToldWithTheSymbols() {
+    void shouldBeShownWithTheMarkets() {
         assertThat(trader.get("/api/v1/market/symbols")
                         .json()
                         .at("/symbols/0/min_notional")
@@ -61,7 +61,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldHoldForEachKindOfNewOrder() {
+    void shouldApplyToEveryKindOfNewOrder() {
         assertRefused(order("sell", "limit", "\"quantity\":1,\"price\":0.000009"));
         assertRefused(order("buy", "market", "\"quote_amount\":0.000009"));
         assertRefused(order("sell", "stop_limit", "\"quantity\":1,\"stop_price\":0.00001,\"price\":0.000009"));
@@ -84,7 +84,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldHoldForAMarketOrderByTheBestPrice() {
+    void shouldApplyToAMarketOrderAtTheBestPrice() {
         final RestClient maker = SANDBOX.rest().as(20011);
         assertThat(maker.post(ORDERS, order("buy", "limit", "\"quantity\":20,\"price\":0.000001"))
                         .status())
@@ -100,7 +100,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldHoldForWhatAnAmendmentMakesOfAnOrder() {
+    void shouldBeEnforcedForAnAmendedOrder() {
         final String id = trader.post(
                         ORDERS,
                         order("sell", "limit", "\"quantity\":3,\"price\":0.000005,\"client_order_id\":\"small\""))
@@ -123,7 +123,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldHoldOverTheBinaryPortForEachCommandByItself() throws Exception {
+    void shouldApplyToEachCommandOfTheBinaryPort() throws Exception {
         try (BinaryTrader maker =
                 new BinaryTrader(new BinaryClientContext().testAccount(20010), gateway.binaryPort())) {
             maker.loggedOn();

@@ -37,7 +37,7 @@ abstract class PageCases {
     }
 
     @AfterEach
-    void shouldHaveNothingToComplainOf() {
+    void shouldLogNoUnexpectedBrowserErrors() {
         // Network errors are expected, because tests stop the gateway and it has no ledger adapter to call.
         assertThat(browser.errors())
                 .allMatch(error -> error.contains("net::ERR_") || error.contains("Failed to load resource"));

@@ -70,7 +70,7 @@ abstract class PageChartCases extends PageCases {
     }
 
     @Test
-    void shouldKeepWhatPeopleArrangeDrawAndStar() {
+    void shouldKeepLayoutDrawingsAndFavourites() {
         tradeBitcoin(1003, 60_000);
         browser.open(url("?account=1003&market=BTC-USD"));
         browser.awaitText(".legend", "Close 60,000.00");

@@ -66,7 +66,7 @@ abstract class PageExitCases extends PageCases {
     }
 
     @Test
-    void shouldWarnOfWhatATriggeredStopHasNotSold() {
+    void shouldWarnOfUnsoldRestOfATriggeredStop() {
         market.limit(MAKER, "buy", "2", "99");
         market.place(TRADER, "sell", "100", "\"type\":\"stop\",\"stop_price\":99");
         openAt("100.00");

@@ -32,7 +32,7 @@ abstract class PageModuleCases extends PageCases {
      * refused.
      */
     @Test
-    void shouldReadNumbersAsPeopleOfAllLanguagesTypeThem() {
+    void shouldReadNumbersInEveryLocale() {
         final String numbers = """
                 0,125 | 0.125 | 0.125
                 0.125 | 0.125 | 0.125
@@ -77,7 +77,7 @@ abstract class PageModuleCases extends PageCases {
     }
 
     @Test
-    void shouldTellWhatAnOrderTradedBeforeItsOwnerCancelledIt() {
+    void shouldReportAnOrdersFillsBeforeItsCancellation() {
         final Object told = browser.use("news.js", """
                 const source = { on() {} };
                 const news = new module.News(source, source, { symbols: new Map() });
@@ -97,7 +97,7 @@ abstract class PageModuleCases extends PageCases {
     }
 
     @Test
-    void shouldNotSayThatThereAreNoTradesBeforeTheyAreLoaded() {
+    void shouldNotReportAnEmptyTradeListBeforeLoadingEnds() {
         final Object said = browser.use("market.js", """
                 const market = new module.Market(null, { on() {}, want() {} });
                 const list = Object.assign(document.createElement('trade-list'), { market });

@@ -25,7 +25,7 @@ abstract class PageOperationCases extends PageCases {
     }
 
     @Test
-    void shouldNotCallAnOldBookLiveAndComeBackByItself() {
+    void shouldNotLabelAnOldBookAsLiveAndReconnectByItself() {
         new RestClient(PORT).as(1006).order("sell", "1", "120");
         final int port = FreePorts.basePort(1);
         try (EdgeGateway gateway = exchange.gateway(ctx -> ctx.restPort = port)) {
@@ -44,7 +44,7 @@ abstract class PageOperationCases extends PageCases {
     }
 
     @Test
-    void shouldShowOperatorsHowTheExchangeIs() {
+    void shouldShowTheExchangesHealthToOperators() {
         browser.open(url("operator"));
         browser.awaitText("#status", "orders are accepted");
         browser.awaitText("#readers", "Orders and balances");
@@ -52,7 +52,7 @@ abstract class PageOperationCases extends PageCases {
     }
 
     @Test
-    void shouldShowWhatOperatorsChangeWithoutBeingLoadedAgain() {
+    void shouldShowOperatorsChangesWithoutReloading() {
         browser.open(url("?account=1005&market=DEC-USD"));
         browser.awaitText("market-table", "DEC/BTC");
         exchange.operate(TestCommands.createInstrument(5, "ETH/BTC", 4, 3, 100, 1_000_000, 100_000_000));

@@ -19,7 +19,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(1)
-    void shouldLetTwoPeopleTradeWithoutReadingAnything() {
+    void shouldLetTwoNewUsersTrade() {
         browser.open(url(""));
         browser.awaitText(".state", "Live");
         browser.click("#start");
@@ -52,7 +52,7 @@ abstract class PageOrderCases extends PageCases {
     @Test
     @Order(2)
     @Slow
-    void shouldSayWhatAnOrderHolds() {
+    void shouldShowTheFundsThatAnOrderHolds() {
         final RestClient trader = new RestClient(PORT).as(1008);
         // A trailing stop needs a last price.
         assertThat(new RestClient(PORT).as(1010).order("sell", "1", "100").status())
@@ -94,7 +94,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(3)
-    void shouldLetOnePlaceAndCancelByKeyboardAlone() {
+    void shouldPlaceAndCancelByKeyboardAlone() {
         browser.open(url("?account=1003&market=ETH-USD"));
         browser.awaitText(".state", "Live");
         browser.awaitText(".sums", "Available");
@@ -120,7 +120,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(4)
-    void shouldShowWhatPeopleTypeAsText() {
+    void shouldRenderUserInputAsText() {
         browser.open(url("?account=1005&market=DEC-USD"));
         browser.awaitText(".state", "Live");
         browser.run("document.querySelector('order-ticket details').open = true");
@@ -157,7 +157,7 @@ abstract class PageOrderCases extends PageCases {
     /** Users must be notified of events that they did not cause, or that occurred while the page was closed. */
     @Test
     @Order(6)
-    void shouldTellWhatHappenedToOrdersWhoeverCausedIt() {
+    void shouldNotifyOfOrderEventsFromAnySource() {
         final RestClient owner = new RestClient(PORT).as(1002);
         final RestClient maker = new RestClient(PORT).as(1010);
         final RestClient taker = new RestClient(PORT).as(1011);
@@ -219,7 +219,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(8)
-    void shouldReckonInTheFormAndBookAndRingForAPrice() {
+    void shouldCalculateInTheFormAndBookAndRaiseAPriceAlert() {
         tradeBitcoin(1008, 60_000);
         final RestClient maker = new RestClient(PORT).as(1006);
         bitcoin(maker, "sell", 62_000);

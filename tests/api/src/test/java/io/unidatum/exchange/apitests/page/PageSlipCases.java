@@ -42,7 +42,7 @@ abstract class PageSlipCases extends PageCases {
     }
 
     @Test
-    void shouldRingForAPriceThatAnotherMarketOnlyTouched() {
+    void shouldTriggerAnAlertWhenAnotherMarketOnlyTouchesThePrice() {
         market.trade("94", "100");
         market.open();
         browser.awaitText("trade-list", "100.00");

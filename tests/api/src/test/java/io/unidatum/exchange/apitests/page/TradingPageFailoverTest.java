@@ -23,7 +23,7 @@ class TradingPageFailoverTest extends PageCases {
     }
 
     @Test
-    void shouldGoOnOverTheLossOfTheLeader() {
+    void shouldSurviveTheLossOfTheLeader() {
         final RestClient seller = new RestClient(PORT).as(1006);
         seller.order("sell", "1", "100");
         new RestClient(PORT).as(1011).order("buy", "1", "100");

@@ -73,7 +73,7 @@ class HttpRulesTest {
     }
 
     @Test
-    void shouldAskForTheBodyOfWhoWaitsForThat() throws IOException {
+    void shouldRespondToExpectContinue() throws IOException {
         try (Connection connection = new Connection()) {
             connection.send("POST /api/v1/orders HTTP/1.1\r\n" + HEADERS + "Expect: 100-continue\r\nContent-Length: "
                     + BODY.length() + "\r\n\r\n");

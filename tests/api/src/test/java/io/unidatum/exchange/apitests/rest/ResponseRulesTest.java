@@ -55,7 +55,7 @@ class ResponseRulesTest {
     }
 
     @Test
-    void shouldSayWhatIsLeftOfTheLimits() {
+    void shouldReportTheRemainingRateLimits() {
         final RestClient.Response before = client.get("/api/v1/account/limits");
         assertThat(new ApiDescription().differences("GET", "/api/v1/account/limits", before.status(), before.json()))
                 .isEmpty();
@@ -72,7 +72,7 @@ class ResponseRulesTest {
     }
 
     @Test
-    void shouldCompressLongAnswersForThoseWhoWantIt() {
+    void shouldCompressLargeResponsesIfAsked() {
         final String path = "/api/v1/market/symbols";
         assertThat(client.get(path).header("Content-Encoding")).isNull();
         assertThat(client.with("Accept-Encoding", "gzip").get(path).header("Content-Encoding"))

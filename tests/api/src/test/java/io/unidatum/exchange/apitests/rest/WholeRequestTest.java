@@ -59,7 +59,7 @@ class WholeRequestTest {
     }
 
     @Test
-    void shouldCancelNothingIfAParameterIsUnknownEmptyOrDoubled() {
+    void shouldCancelNothingWhenAParameterIsUnknownEmptyOrDuplicated() {
         final String id = place("DEC21/USD", "10", "stays");
         for (final String query : new String[] {
             "symbol=DEC21-USD&orderId=" + id,
@@ -88,7 +88,7 @@ class WholeRequestTest {
     }
 
     @Test
-    void shouldRefuseByNameInEveryEndpoint() {
+    void shouldNameUnknownParametersInEachEndpoint() {
         for (final String path : new String[] {
             "/health",
             ORDERS,
@@ -134,7 +134,7 @@ class WholeRequestTest {
     }
 
     @Test
-    void shouldTakeAnEmptyBodyForNoneAndRefuseAnyOtherWhereNoneIsRead() {
+    void shouldAcceptAnEmptyBodyAndRejectAnUnexpectedOne() {
         for (final String empty : new String[] {"{}", " { }\n", "null", ""}) {
             final String id = place("DEC21/USD", "10", "body");
             assertThat(trader.send("DELETE", ORDERS + "/" + id, empty).text("status"))
@@ -154,7 +154,7 @@ class WholeRequestTest {
     }
 
     @Test
-    void shouldSayWhichFieldIsWrong() {
+    void shouldNameTheInvalidField() {
         final String order =
                 "{\"symbol\":\"DEC21/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":10,";
         assertThat(message(trader.post(ORDERS, order + "\"stopPrice\":9}"))).contains("\"stopPrice\"");
@@ -175,7 +175,7 @@ class WholeRequestTest {
     }
 
     @Test
-    void shouldTellTheTime() {
+    void shouldServeTheServerTime() {
         final Response response = trader.get("/api/v1/time");
         assertThat(response.status()).isEqualTo(200);
         assertThat(Instant.parse(response.text("time")).toEpochMilli())

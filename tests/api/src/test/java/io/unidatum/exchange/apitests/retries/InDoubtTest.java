@@ -16,7 +16,7 @@ class InDoubtTest {
             + "\"price\":5,\"client_order_id\":\"find-me\"}";
 
     @Test
-    void shouldNameTheClientOrderIdToAskForAndThenSayThatThereIsNoLeader() {
+    void shouldNameTheClientOrderIdWhenInDoubtAndThenReportNoLeader() {
         try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> {
                     ctx.limits.orderTimeout = Duration.ofSeconds(3);

@@ -42,7 +42,7 @@ class AccountSafetyOverRestTest {
     }
 
     @Test
-    void shouldCarryOutABatchEntryByEntry() {
+    void shouldExecuteEachEntryOfABatch() {
         final String batch = "{\"orders\":["
                 + "{\"symbol\":\"DEC11/BTC11\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":3,\"price\":0.005,"
                 + "\"client_order_id\":\"b-1\"},"
@@ -187,7 +187,7 @@ class AccountSafetyOverRestTest {
     }
 
     @Test
-    void shouldKnowWhatAPositionCostAndGained() {
+    void shouldReportTheCostAndGainOfAPosition() {
         // No other test trades for this account.
         final RestClient holder = rest.as(11013);
         trade(holder, "buy", 2, "100");
@@ -212,7 +212,7 @@ class AccountSafetyOverRestTest {
     }
 
     @Test
-    void shouldCancelAllWhenTheDeadMansTimerRunsOut() {
+    void shouldCancelAllOrdersWhenTheDeadManTimerExpires() {
         final String orderId = order("buy", "BTC11/USD", "6");
         final Response set = trader.post("/api/v1/account/cancel-all-after", "{\"timeout_ms\":60000}");
         assertThat(set.status()).isEqualTo(200);

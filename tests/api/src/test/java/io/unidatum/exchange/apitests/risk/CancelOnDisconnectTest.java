@@ -211,7 +211,7 @@ class CancelOnDisconnectTest {
 
     @Test
     @Slow
-    void shouldNotTakeAnElectionForADisconnect() {
+    void shouldNotMistakeAnElectionForADisconnect() {
         try (Exchange exchange = Exchange.launch(3);
                 EdgeGateway ownGateway = exchange.gateway(ctx -> {})) {
             final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
@@ -240,7 +240,7 @@ class CancelOnDisconnectTest {
 
     @Test
     @Slow
-    void shouldTellTheClusterAgainThroughANewSession() {
+    void shouldRegisterOpenConnectionsInANewSession() {
         try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway ownGateway = exchange.gateway(ctx -> ctx.limits.orderTimeout = Duration.ofSeconds(3))) {
             final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);

@@ -47,7 +47,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldTellTheRulesThatClientsPlanBy() {
+    void shouldReturnTheMarketRules() {
         assertThat(open.get("/api/v3/ping").json().toString()).isEqualTo("{}");
         assertThat(open.get("/api/v3/time").json().get("serverTime").asLong())
                 .isCloseTo(System.currentTimeMillis(), Offset.offset(10_000L));
@@ -67,7 +67,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldTellTimesInTheUnitThatIsAskedFor() {
+    void shouldExpressTimestampsInTheRequestedUnit() {
         final RestClient precise = open.with("X-MBX-TIME-UNIT", "microsecond");
 
         assertThat(precise.get("/api/v3/time").json().get("serverTime").asLong())
@@ -164,7 +164,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldTakeComputedNumbersAndWordsInAnyCaseAsMeant() {
+    void shouldAcceptRoundingErrorsAndWordsInAnyCase() {
         final Response placed = trader.send(
                 "POST",
                 "order",
@@ -176,7 +176,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldTellFillsTradesAndCandles() {
+    void shouldListOwnFillsTradesAndCandles() {
         other.send("POST", "order", limit("SELL", "3", "101", ""));
         final Response bought = trader.send("POST", "order", "symbol=DEC31USD&side=BUY&type=MARKET&quantity=2");
 
@@ -247,7 +247,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldGiveNoOrderUpBeforeTheNextOneCanBePlaced() {
+    void shouldKeepOldOrderIfItsReplacementCannotBePlaced() {
         final double free = Double.parseDouble(trader.send("GET", "account", "").json().findParents("asset").stream()
                 .filter(balance -> balance.get("asset").asText().equals("USD"))
                 .findAny()
@@ -355,7 +355,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldTellFeesAndLimitsWhereClientsLookForThem() {
+    void shouldReportFeesAndLimitsWhereClientsExpectThem() {
         final Response fees = trader.signed("GET", "/sapi/v1/asset/tradeFee", "symbol=DEC31USD");
         assertThat(fees.json().get(0).get("takerCommission"))
                 .isEqualTo(trader.send("GET", "account/commission", "symbol=DEC31USD")
@@ -376,7 +376,7 @@ class SpotApiOverRestTest {
     }
 
     @Test
-    void shouldNotTakeAnIdOfZeroForNoId() {
+    void shouldNotReadIdZeroAsMissing() {
         tradeAt("101");
         trader.send("POST", "order", limit("BUY", "1", "70", "&newClientOrderId=zero"));
 

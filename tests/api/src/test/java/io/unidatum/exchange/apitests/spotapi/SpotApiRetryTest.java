@@ -59,7 +59,7 @@ class SpotApiRetryTest {
     }
 
     @Test
-    void shouldNotBuyTwiceWhatWasFilled() {
+    void shouldReportAFilledOrderOnARetry() {
         other.send("POST", "order", limit("SELL", "5", "52", ""));
         final String order = "symbol=DEC22USD&side=BUY&type=MARKET&quantity=1&newClientOrderId=filled";
 
@@ -81,7 +81,7 @@ class SpotApiRetryTest {
     }
 
     @Test
-    void shouldPlaceAgainWhatWasCancelledBeforeItTraded() {
+    void shouldPlaceAnOrderAgainIfItWasCancelledWithoutAFill() {
         final String order = limit("BUY", "1", "53", "&newClientOrderId=again");
         final long signedMs = System.currentTimeMillis();
         final Response first = trader.sendAt(signedMs, "POST", "order", order);
@@ -102,7 +102,7 @@ class SpotApiRetryTest {
     }
 
     @Test
-    void shouldTryAgainWhatWasRefused() {
+    void shouldResubmitARejectedOrder() {
         other.send("POST", "order", limit("SELL", "1", "54", ""));
         final String order = "symbol=DEC22USD&side=BUY&type=LIMIT_MAKER&quantity=1&price=54&newClientOrderId=refused";
         final long signedMs = System.currentTimeMillis();
@@ -158,7 +158,7 @@ class SpotApiRetryTest {
     }
 
     @Test
-    void shouldNotDoubleAListUnderAReusedIdWhoseStopWasMoved() {
+    void shouldNotDuplicateAListUnderAReusedIdAfterItsStopWasMoved() {
         final String list = "symbol=DEC22USD&listClientOrderId=moved&workingType=LIMIT&workingSide=BUY&workingPrice=52"
                 + "&workingQuantity=1&pendingSide=SELL&pendingQuantity=1&pendingType=STOP_LOSS&pendingStopPrice=10";
         trader.send("POST", "orderList/oto", list);

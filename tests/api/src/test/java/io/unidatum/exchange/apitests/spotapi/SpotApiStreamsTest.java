@@ -60,7 +60,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
-    void shouldTellEachChangeOfTheWholeBook() {
+    void shouldStreamEachChangeOfTheWholeBook() {
         final Random random = new Random(17);
         other.send("POST", "order", limit("BUY", "1", "60", ""));
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws/dec32usd@depth@100ms")) {
@@ -123,7 +123,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
-    void shouldTellTimesInMicrosecondsToWhoAsksForThem() {
+    void shouldSendTimesInMicrosecondsOnRequest() {
         try (WsClient client = WsClient.connect(
                         gateway.webSocketPort(), "/stream?streams=dec32usd@trade&timeUnit=MICROSECOND");
                 WsClient api = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3?timeUnit=microsecond")) {
@@ -145,7 +145,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
-    void shouldTellAnAccountWhatBecomesOfItsOrders() {
+    void shouldStreamAnAccountsOrderUpdates() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3")) {
             client.send(signed("userDataStream.subscribe.signature", List.of()));
             assertThat(client.next().get("result").get("subscriptionId").asInt())
@@ -191,7 +191,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
-    void shouldTellAPairsStatusAndHowFarLimitsAreUsed() {
+    void shouldPublishAPairsStatusAndRateLimitUsage() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3")) {
             client.send(signed("userDataStream.subscribe.signature", List.of()));
             client.next();
@@ -289,7 +289,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
-    void shouldGreetWhoWaitsForItAndStillUnderstandTheSpotApi() {
+    void shouldWelcomeASilentClientAndStillAcceptSpotApiMessages() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws")) {
             client.next("welcome");
             client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"dec32usd@bookTicker\"],\"id\":7}");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the withdrawal address book. */
 abstract class PeopleAddressCases extends PeopleExchange {
     @Test
-    void shouldKeepAnAddressBookAndUndoWhatSomebodyElseDid() {
+    void shouldKeepAnAddressBookAndUndoUnauthorisedChanges() {
         final Person hal = signUp("hal@example.com");
         final String book = "/api/v1/people/addresses";
         assertThat(hal.here().put(book, "{\"on\":true}").status()).isEqualTo(200);

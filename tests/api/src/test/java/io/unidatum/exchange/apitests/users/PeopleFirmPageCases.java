@@ -21,7 +21,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
     private Browser browser;
 
     @AfterEach
-    void shouldHaveNothingToComplainOf() {
+    void shouldLogNoUnexpectedBrowserErrors() {
         // The browser logs rejected requests as errors, but these tests expect them.
         assertThat(browser().errors()).allMatch(error -> error.contains("Failed to load resource"));
     }

@@ -54,7 +54,7 @@ abstract class PeopleKeyCases extends PeopleExchange {
     }
 
     @Test
-    void shouldTellOfANewKeyAndEndKeysWithThePassword() {
+    void shouldAnnounceANewKeyAndDisableKeysWithThePassword() {
         final Person lea = signUp("lea@example.com");
         final RestClient.Response key = lea.here().post("/api/v1/people/keys", "{\"label\":\"x\",\"withdraw\":true}");
         assertThat(key.text("message")).contains("An API key", "It can withdraw");

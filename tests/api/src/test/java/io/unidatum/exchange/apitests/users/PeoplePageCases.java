@@ -39,13 +39,13 @@ abstract class PeoplePageCases extends PeopleExchange {
             + ".map((field) => field.value).join('')";
 
     @AfterEach
-    void shouldHaveNothingToComplainOf() {
+    void shouldShowNoUnexpectedErrors() {
         // Rejected requests are expected. For example, that is how the page detects an expired session.
         assertThat(browser().errors()).allMatch(error -> error.contains("Failed to load resource"));
     }
 
     @Test
-    void shouldLetSomebodyTradeWhoJustSignedUp() throws SQLException {
+    void shouldLetANewUserTradeAfterSignUp() throws SQLException {
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
         browser.awaitText("header", "Log in");
@@ -150,7 +150,7 @@ abstract class PeoplePageCases extends PeopleExchange {
     }
 
     @Test
-    void shouldStayLoggedInWhileOtherGatewaysHaveNotHeardOfTheSession() {
+    void shouldStayLoggedInWhileOtherGatewaysHaveNotSeenTheSession() {
         signUp("sam@example.com").receive(ExchangeTestCluster.USD, 321 * UNIT);
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");

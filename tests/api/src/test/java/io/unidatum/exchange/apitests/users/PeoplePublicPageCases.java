@@ -37,7 +37,7 @@ abstract class PeoplePublicPageCases extends PeopleBrowserCases {
         """;
 
     @Test
-    void shouldCountSubAccountsAndMarkWhatTheReservesDoNotCover() {
+    void shouldCountSubAccountsAndFlagAShortfallOfReserves() {
         final Person person = signUp("proven@example.com");
         final String sub = person.subAccount("desk");
         person.receive(DEC, 5 * UNIT);

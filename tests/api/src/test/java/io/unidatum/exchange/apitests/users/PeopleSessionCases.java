@@ -45,7 +45,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    void shouldTakeNothingFromPagesOfOthers() {
+    void shouldRefuseForgedRequests() {
         final Person cid = signUp("cid@example.com");
         cid.receive(ExchangeTestCluster.USD, 1_000 * UNIT);
         final RestClient forged = new RestClient(PORT).with("Cookie", cid.cookie());
@@ -63,7 +63,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    void shouldRefuseWrongPasswordsAndTellNothingOfWhoExists() {
+    void shouldRefuseWrongPasswordsWithoutRevealingWhichAccountsExist() {
         signUp("bea@example.com");
         final RestClient.Response wrong = logIn("bea@example.com", "not this password");
         final RestClient.Response unknown = logIn("nobody@example.com", "not this password");
@@ -78,7 +78,7 @@ abstract class PeopleSessionCases extends PeopleExchange {
     }
 
     @Test
-    void shouldLetAnOwnerInWhomOthersLockOut() {
+    void shouldLetATrustedDeviceLogInDuringALockout() {
         final RestClient.Response known = choosePassword("jan@example.com", PASSWORD);
         final String device = known.http().headers().allValues("Set-Cookie").stream()
                 .filter(cookie -> cookie.startsWith("exchange-trusted-device="))

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 /** Tests support requests and operators' actions on user accounts, including after a restore. */
 abstract class PeopleSupportCases extends PeopleExchange {
     @Test
-    void shouldTellMonitoringHowTheServiceIs() {
+    void shouldServeMetrics() {
         assertThat(new RestClient(accounts.port()).get("/metrics").http().body())
                 .contains("process_uptime_seconds{component=\"accounts\"");
     }
 
     @Test
-    void shouldDoWhatSupportIsAskedFor() throws SQLException, InvalidKeyException {
+    void shouldExecuteSupportRequests() throws SQLException, InvalidKeyException {
         final SupportRequests support = new SupportRequests(database);
         final DataSource withoutPeople = Books.dataSource(TestPostgres.shared().url("postgres"));
         assertThat(new SupportRequests(withoutPeople).list("")).isEmpty();
@@ -84,7 +84,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     }
 
     @Test
-    void shouldMailFromTheDatabaseAndEraseAgainWhomARestoreBroughtBack() throws IOException, SQLException {
+    void shouldMailFromDatabaseAndEraseRestoredUsersAgain() throws IOException, SQLException {
         final Person pia = signUp("pia@example.com");
         // Disable pia's key, as the ledger's journal replay would if her account had been closed after the backup.
         await().until(() -> number("SELECT count(*) FROM api_keys WHERE account_id = " + pia.account()) == 1);
@@ -170,7 +170,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     }
 
     @Test
-    void shouldLetWhoIsLoggedInTradeWithoutPostgres() throws IOException {
+    void shouldKeepExistingSessionsWorkingWithoutPostgres() throws IOException {
         final Person dan = signUp("dan@example.com");
         try (CutLine line = CutLine.toDatabase(books.postgresUrl());
                 EdgeGateway cutOff = gateway(ctx -> ctx.neighbours.postgresUrl = line.reroute(books.postgresUrl()))) {

@@ -115,7 +115,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
-    void shouldRefuseWhatAnOlderOrAbsentServiceCannotCheck() throws IOException {
+    void shouldRefuseWithdrawalsThatAnOlderOrMissingServiceCannotVerify() throws IOException {
         final Person plain = funded("upgrade.plain@example.com");
         final Person guarded = funded("upgrade.guarded@example.com");
         final String code = guarded.enrol().nextCode();

@@ -101,7 +101,7 @@ class WebhooksTest {
     }
 
     @Test
-    void shouldTellOfFillsDepositsAndWithdrawalsInOrderAndAsRestDoes() throws Exception {
+    void shouldDeliverFillsDepositsAndWithdrawalsInOrderInRestFormat() throws Exception {
         final JsonNode webhook = register("");
         final RestClient other = rest.as(nextAccount++);
         SANDBOX.exchange().operate(TestCommands.withdrawalRules(DEC56, 0, 1));
@@ -164,7 +164,7 @@ class WebhooksTest {
     }
 
     @Test
-    void shouldKeepTheOrderOverSeveralPagesAndSendOnlyWhatWasAskedFor() {
+    void shouldPreserveTheOrderOverSeveralPagesAndSendOnlySubscribedEvents() {
         final JsonNode webhook = register(",\"events\":[\"fill\"]");
         customer.post(path(webhook) + "/pause", null);
         deposit(1);
@@ -376,7 +376,7 @@ class WebhooksTest {
     }
 
     @Test
-    void shouldEndWithItsApiKeyAndGoOnWithAnother() {
+    void shouldEndWithItsApiKeyAndContinueWithAnother() {
         final long reading = SANDBOX.exchange().createApiKey(account, false, true);
         final long next = SANDBOX.exchange().createApiKey(account, true, true);
         final long key = SANDBOX.exchange().createApiKey(account, true, true);
@@ -401,7 +401,7 @@ class WebhooksTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithARequest() {
+    void shouldExplainAnInvalidRequest() {
         assertThat(customer.post(PATH, "{\"url\":\"http://hooks.example.test\"}")
                         .code())
                 .isEqualTo("INVALID_WEBHOOK_URL");

@@ -18,7 +18,7 @@ class CutOffWebSocketTest {
     private static final String LOGOUT = "{\"type\":\"logout\"}";
 
     @Test
-    void shouldTellItsClientsAndNotConfirmALogoutUntilTheClusterIsBack() {
+    void shouldWarnClientsAndNotConfirmALogoutUntilTheClusterIsBack() {
         try (Exchange exchange = Exchange.launch(1);
                 EdgeGateway gateway = exchange.gateway(ctx -> ctx.limits.heartbeatInterval = Duration.ofSeconds(2));
                 WsClient trader = WsClient.connect(gateway.webSocketPort());

@@ -338,7 +338,7 @@ class WebSocketTest {
     }
 
     @Test
-    void shouldGiveTheIdBackAsItCameInEveryAnswerAndError() {
+    void shouldEchoIdInEachResponseAndError() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.next("welcome");
             for (final String id : new String[] {"7", "\"7\"", "123456789012345678901234567890", "\"\""}) {
@@ -371,7 +371,7 @@ class WebSocketTest {
     }
 
     @Test
-    void shouldSubscribeToAllThatIsAskedForOrToNothing() {
+    void shouldSubscribeEitherToEveryRequestedChannelOrNone() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.next("welcome");
             client.send("{\"type\":\"subscribe\",\"channel\":\"ticker\","
@@ -396,7 +396,7 @@ class WebSocketTest {
     }
 
     @Test
-    void shouldCloseConnectionsThatSayNothing() throws IOException {
+    void shouldDropConnectionsThatSendNothing() throws IOException {
         try (Socket silent = new Socket("127.0.0.1", gateway.webSocketPort())) {
             silent.setSoTimeout(30_000);
             assertThat(silent.getInputStream().read()).isEqualTo(-1);

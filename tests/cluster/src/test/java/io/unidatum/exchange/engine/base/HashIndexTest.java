@@ -15,7 +15,7 @@ class HashIndexTest {
     private static final int TABLE = 1 << 12;
 
     @Test
-    void shouldFindWhatAPlainMapDoes() {
+    void shouldMatchAPlainMap() {
         Property.tries(300).check(integers(0, 1_000_000).list(0, 500), steps -> {
             final HashIndex index = new HashIndex();
             final TreeMap<Long, List<Integer>> plain = new TreeMap<>();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class IdHeapTest {
     @Test
-    void shouldGiveWhatASortedListGives() {
+    void shouldMatchASortedList() {
         Property.tries(100).check(integers(1, 1000).list(0, 200), ids -> {
             final IdHeap heap = new IdHeap();
             for (final int id : ids) {

@@ -14,7 +14,7 @@ class MoneyTest {
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
     @Test
-    void shouldMultiplyExactlyOrSayOverflow() {
+    void shouldMultiplyExactlyOrReportOverflow() {
         Property.tries(1_000).check(inputs -> {
             final long a = inputs.draw("a", longs(0, Long.MAX_VALUE));
             final long b = inputs.draw("b", longs(0, Long.MAX_VALUE));

@@ -99,7 +99,7 @@ class AuthorityTest {
     }
 
     @Test
-    void shouldLetWhoServesPeopleTouchTheirAccountsAlone() {
+    void shouldRestrictTheAccountsServiceToUsersAccounts() {
         final EngineFixture exchange = SampleCommands.exchange();
         final PrincipalKey people = new PrincipalKey(5, 5, 5, 5);
         final long person = ReservedAccounts.FIRST_PERSON;

@@ -72,7 +72,7 @@ class BalancesQueryTest {
     }
 
     @Test
-    void shouldLookAtSoManyAccountsOnly() {
+    void shouldBoundTheAccountsScannedPerPage() {
         for (long account = 1001; account < 1001 + 5000; account++) {
             final long id = account;
             EngineFixture.accept(exchange.operate(id, c -> c.createAccount(0)));
@@ -87,7 +87,7 @@ class BalancesQueryTest {
     }
 
     @Test
-    void shouldAnswerAnyRoleAndNobodyElse() {
+    void shouldAnswerOnlyKeysWithARole() {
         assertThat(ask(EngineFixture.ADAPTER, 0).next).isZero();
         assertThat(exchange.send(new PrincipalKey(0, 0, 0, 1), 0, c -> c.balancesQuery(0))
                         .reason())
@@ -97,7 +97,7 @@ class BalancesQueryTest {
     }
 
     @Test
-    void shouldNotLookAtTheTimeItIsValidUntil() {
+    void shouldIgnoreValidUntil() {
         exchange.commands.requestId++;
         exchange.commands.validUntil = 0;
         final byte[] message = exchange.commands.balancesQuery(0);

@@ -42,7 +42,7 @@ class BatchTest {
     }
 
     @Test
-    void shouldCarryOutEachCommandInItsTurnAndAnswerEach() {
+    void shouldExecuteEachCommandInItsTurnAndAnswerEach() {
         final int frames = exchange.journal.frames.size();
         final List<Response> responses = batch(
                 order(ALICE, SELL, "5", "100"),
@@ -91,7 +91,7 @@ class BatchTest {
     }
 
     @Test
-    void shouldGiveRepeatedCommandsTheirFirstOutcomeAndCarryOutTheNewOnes() {
+    void shouldGiveRepeatedCommandsTheirFirstOutcomeAndExecuteTheNewOnes() {
         final byte[] first = order(ALICE, SELL, "5", "100");
         final byte[] second = cancel(ALICE, 77);
         final byte[] third = order(BOB, BUY, "1", "100");

@@ -165,7 +165,7 @@ class CommandProofTest {
 
     /** A request is executed before proofs become mandatory, its response is lost, and it is retried with a proof. */
     @Test
-    void shouldKnowARequestAgainThatWasCarriedOutWithoutAProof() {
+    void shouldRecogniseARequestThatWasExecutedWithoutAProof() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         final byte[] switching = exchange.log.get(exchange.log.size() - 1).message();
         assertThat(exchange.send(OPERATOR, switching).reason()).isEqualTo(RejectReason.NOT_PROVEN);

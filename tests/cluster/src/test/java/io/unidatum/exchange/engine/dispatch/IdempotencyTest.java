@@ -97,7 +97,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void shouldNotCarryOutACommandAfterItsValidUntil() {
+    void shouldNotExecuteACommandAfterItsValidUntil() {
         final byte[] message = buy(1, "10", exchange.now + SECOND);
         exchange.now += SECOND + 1;
         assertThat(exchange.send(GATEWAY, message).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
@@ -190,7 +190,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void shouldNotRememberWhatIsRefusedForRate() {
+    void shouldNotRememberARateLimitReject() {
         accept(exchange.operate(ALICE, c -> c.setAccount(AccountStatus.ACTIVE, 0, 0, 1, "")));
         accept(exchange.send(GATEWAY, buy(1, "10", exchange.now + 5 * SECOND)));
         final byte[] message = buy(2, "10", exchange.now + 5 * SECOND);
@@ -231,7 +231,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void shouldTellTheTimeToAnybodyWithoutChangingAnything() {
+    void shouldReturnTheTimeToAnyKeyWithoutChangingTheState() {
         exchange.commands.requestId = 9;
         final byte[] query = exchange.commands.timeQuery();
         final Business before = Business.of(exchange.machine);

@@ -97,7 +97,7 @@ class RetentionTest {
     }
 
     @Test
-    void shouldNotAcceptWhatTheJournalHasNot() {
+    void shouldRejectAnAcknowledgementBeyondTheJournal() {
         final long sequence = exchange.machine.lastSequence();
         final long position = exchange.machine.journalPosition();
         assertThat(adapt(c -> c.acknowledge("ledger", sequence + 1, position)).reason())
@@ -109,7 +109,7 @@ class RetentionTest {
     }
 
     @Test
-    void shouldWriteNoEventForWhatIsKnown() {
+    void shouldWriteNoEventForARepeatedReport() {
         acknowledge("ledger", 5, 320);
         final Business before = Business.of(exchange.machine);
         accept(adapt(c -> c.acknowledge("ledger", 5, 320)));
@@ -145,7 +145,7 @@ class RetentionTest {
     }
 
     @Test
-    void shouldCheckWhatItIsTold() {
+    void shouldValidateItsCommands() {
         rejected(RejectReason.INVALID_NAME, c -> c.setConsumer("", true, ""));
         rejected(RejectReason.INVALID_NAME, c -> c.setConsumer("Ledger", true, ""));
         rejected(RejectReason.INVALID_NAME, c -> c.setConsumer("a", true, "\t"));
@@ -201,7 +201,7 @@ class RetentionTest {
     }
 
     @Test
-    void shouldSuspendAsManyAsTheOperatorSays() {
+    void shouldSuspendAtTheConfiguredNumberOfScarceNodes() {
         report(0, true);
         accept(exchange.operate(c -> c.setRetention(0, 1)));
         suspended(exchange.limit(ALICE, Side.SELL, "1", "101"));

@@ -58,7 +58,7 @@ class CallAuctionTest {
     }
 
     @Test
-    void shouldSayThatNothingCrosses() {
+    void shouldReportAnAuctionWithoutTrades() {
         market.set(InstrumentStatus.AUCTION);
         market.buy("1", "99");
         market.sell("1", "100");
@@ -96,7 +96,7 @@ class CallAuctionTest {
     }
 
     @Test
-    void shouldKeepWhatAnInterruptedAuctionHasCollected() {
+    void shouldKeepTheOrdersOfAnInterruptedAuction() {
         market.set(InstrumentStatus.AUCTION);
         market.sell("1", "100");
         market.buy("1", "101");

@@ -81,7 +81,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldCancelAtOnceWhatIsClosedOrHasNoGrace() {
+    void shouldCancelAtOnceForAClosedConnectionOrWithoutAGracePeriod() {
         connect(ALICE, 7, 1, 10);
         connect(ALICE, 8, 1, 0);
         order(ALICE, 7, "90");
@@ -98,7 +98,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldBeginTheGraceAnewIfItIsLostAgain() {
+    void shouldRestartTheGracePeriodIfItIsLostAgain() {
         connect(ALICE, 7, 1, 10);
         accept(set(ALICE, 7, 1, 0, LOST));
         exchange.pass(5 * SECOND);
@@ -139,7 +139,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldGiveAGatewayWhoseSessionEndsTimeToSayWhichConnectionsLive() {
+    void shouldGiveAGatewayWhoseSessionEndsTimeToReportLiveConnections() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         exchange.now = EngineFixture.START + SECOND / 2;
         connect(ALICE, 7, 1, 0);
@@ -192,7 +192,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoConnection() {
+    void shouldRefuseInvalidConnections() {
         assertThat(set(ALICE, 0, 1, 0, OPEN).reason()).isEqualTo(RejectReason.MALFORMED);
         assertThat(set(ALICE, 7, 1, -1, OPEN).reason()).isEqualTo(RejectReason.INVALID_DURATION);
         assertThat(set(ALICE, 7, 1, 300 * SECOND + 1, OPEN).reason()).isEqualTo(RejectReason.INVALID_DURATION);
@@ -269,7 +269,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldNotCountTheTimeInWhichNobodyLed() {
+    void shouldNotCountTimeWithoutALeader() {
         connect(BOB, 7, 1, 10);
         accept(set(BOB, 7, 1, 0, LOST));
         accept(exchange.trade(BOB, c -> c.setDeadManTimer(20 * SECOND)));
@@ -290,7 +290,7 @@ class ConnectionTest {
     }
 
     @Test
-    void shouldGiveTimersWhatWasLeftOfThemAfterAnElection() {
+    void shouldGiveTimersTheirRemainingTimeAfterAnElection() {
         accept(exchange.trade(ALICE, c -> c.setDeadManTimer(2 * SECOND)));
         exchange.pass(SECOND);
         exchange.journal.take();

@@ -32,7 +32,7 @@ class IcebergTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -63,7 +63,7 @@ class IcebergTest {
     }
 
     @Test
-    void shouldTradeWithAllItHasWhenItTakes() {
+    void shouldTradeItsFullQuantityAsTheTaker() {
         market.sell("5", "99"); // order 1
         market.take();
         accept(send(TAKER, limit(BUY, "9", "100").showing("2"))); // order 2
@@ -72,7 +72,7 @@ class IcebergTest {
     }
 
     @Test
-    void shouldSayWhatItDisplayedWhenItIsCancelled() {
+    void shouldReportItsDisplayedQuantityWhenItIsCancelled() {
         accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
         market.buy("1", "100"); // order 2
         accept(market.exchange.cancel(MAKER, 1));
@@ -86,7 +86,7 @@ class IcebergTest {
     }
 
     @Test
-    void shouldKeepItsPlaceAndWhatItShowsWhenItIsReduced() {
+    void shouldKeepItsPlaceAndDisplayedQuantityWhenItIsReduced() {
         accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
         market.sell("2", "100"); // order 2
         market.take();
@@ -113,7 +113,7 @@ class IcebergTest {
     }
 
     @Test
-    void shouldSayWhatADecrementTookOffWhatItShows() {
+    void shouldReportTheDisplayedQuantityThatADecrementRemoved() {
         accept(send(MAKER, limit(SELL, "10", "100").showing("3"))); // order 1
         accept(send(MAKER, limit(BUY, "8", "100").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL))); // order 2
         final List<Event> events = market.exchange.journal.take();
@@ -127,7 +127,7 @@ class IcebergTest {
     }
 
     @Test
-    void shouldRefuseADisplayQuantityThatMakesNoSense() {
+    void shouldRefuseAnInvalidDisplayQuantity() {
         final RejectReason invalid = RejectReason.INVALID_DISPLAY_QUANTITY;
         market.assertRejected(invalid, send(MAKER, limit(SELL, "10", "100").showing("10")));
         market.assertRejected(invalid, send(MAKER, limit(SELL, "10", "100").showing("-1")));

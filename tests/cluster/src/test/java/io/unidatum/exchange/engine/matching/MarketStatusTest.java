@@ -23,7 +23,7 @@ class MarketStatusTest {
     private final MarketFixture market = new MarketFixture();
 
     @Test
-    void shouldTakeNothingButCancelsWhileHalted() {
+    void shouldAcceptOnlyCancelsWhileHalted() {
         market.sell("2", "100");
         market.set(InstrumentStatus.HALTED);
         market.take();
@@ -34,7 +34,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldCollectWhatRestsWhileInAuction() {
+    void shouldCollectRestingOrdersInAnAuction() {
         market.set(InstrumentStatus.AUCTION);
         market.take();
         market.sell("2", "100");
@@ -54,7 +54,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldTakeOnlyWhatRestsWithoutTradingWhilePostOnly() {
+    void shouldAcceptOnlyOrdersThatRestWithoutTradingWhilePostOnly() {
         market.sell("1", "100");
         market.buy("1", "98");
         market.set(InstrumentStatus.POST_ONLY);
@@ -95,7 +95,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotRestWhileInAuction() {
+    void shouldRefuseOrdersThatCannotRestInAnAuction() {
         market.sell("3", "100");
         market.set(InstrumentStatus.AUCTION);
         market.take();
@@ -159,7 +159,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldDoWhatIsDueBeforeTheNextCommand() {
+    void shouldRunDueWorkBeforeTheNextCommand() {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.take();
         market.waitUntil(1);
@@ -168,7 +168,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldDoWhatIsDueBeforeACommandThatIsRejectedToo() {
+    void shouldRunDueWorkBeforeARejectedCommandToo() {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.take();
         market.waitUntil(1);
@@ -179,7 +179,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldWriteWhatIsDueIntoFramesOfItsOwn() {
+    void shouldWriteDueWorkIntoFramesOfItsOwn() {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.waitUntil(1);
         final int frames = market.exchange.journal.frames.size();
@@ -189,7 +189,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldTakeAnOperatorsWordOverTheTime() {
+    void shouldLetAnOperatorsStatusOverrideTheTimer() {
         accept(market.status(InstrumentStatus.HALTED, SECOND));
         market.set(InstrumentStatus.HALTED);
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
@@ -225,7 +225,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldOpenAllThatCanBeOpened() {
+    void shouldOpenEveryMarketThatCanBeOpened() {
         market.set(InstrumentStatus.AUCTION);
         market.sell("1", "100");
         market.buy("1", "101");
@@ -240,7 +240,7 @@ class MarketStatusTest {
     }
 
     @Test
-    void shouldSayThatNoneCanBeOpened() {
+    void shouldRejectIfNoMarketCanBeOpened() {
         final EngineFixture exchange = market.exchange;
         for (long id = 1; id <= 3; id++) {
             final long instrument = id;

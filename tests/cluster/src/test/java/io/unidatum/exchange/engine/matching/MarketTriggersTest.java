@@ -35,7 +35,7 @@ class MarketTriggersTest {
     }
 
     @Test
-    void shouldLetWhatWasElectedWaitForTheEndOfAHalt() {
+    void shouldHoldElectedStopsUntilTheEndOfAHalt() {
         market.lastPrice("100");
         market.rules(50_000, 10 * SECOND, 0);
         market.exchange.limit(TAKER, Side.BUY, "1", "96");
@@ -78,7 +78,7 @@ class MarketTriggersTest {
     }
 
     @Test
-    void shouldMeasureFromTheAuctionsPriceWhatItTriggers() {
+    void shouldMeasureOrdersThatAnAuctionTriggersFromItsPrice() {
         market.lastPrice("100");
         market.rules(50_000, 0, 0);
         stop(MAKER, Side.SELL, "1", "85");
@@ -97,7 +97,7 @@ class MarketTriggersTest {
     }
 
     @Test
-    void shouldCancelWhatIsTriggeredAndWouldTakeWhilePostOnly() {
+    void shouldCancelTriggeredOrdersThatWouldTakeWhilePostOnly() {
         market.lastPrice("100");
         market.buy("1", "99");
         stop(MAKER, Side.SELL, "1", "98");

@@ -108,7 +108,7 @@ class OrderLifecycleTest {
     }
 
     @Test
-    void shouldHoldWhatASellLeavesOpenHoweverMuchItHasBrought() {
+    void shouldHoldTheOpenQuantityOfASellWhateverItsProceeds() {
         // Bob's price for one lot is so high that the proceeds plus the remainder's notional exceed 64 bits.
         accept(exchange.operate(c -> c.setFeeTier(1, 0, 0)));
         accept(exchange.operate(c -> c.setFeeTier(2, 100_000, 100_000)));
@@ -249,7 +249,7 @@ class OrderLifecycleTest {
     }
 
     @Test
-    void shouldCancelWhatAMarketOrderFindsNoLiquidityFor() {
+    void shouldCancelAMarketOrdersRemainderWithoutLiquidity() {
         exchange.limit(ALICE, SELL, "1", "100");
         final Response response = exchange.market(BOB, BUY, "3");
 

@@ -50,7 +50,7 @@ class PurgeTest {
     }
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(machine.state(), "at the end");
     }
 
@@ -123,7 +123,7 @@ class PurgeTest {
     }
 
     @Test
-    void shouldAcceptOnlyWhatReducesRiskInTheMarketUntilTheEnd() {
+    void shouldAcceptOnlyRiskReducingCommandsInTheMarketUntilTheEnd() {
         openWith(limit(SELL, "2", "100"));
         final long bid = market.buy("1", "90").orderId();
         cancelAll(SELL);

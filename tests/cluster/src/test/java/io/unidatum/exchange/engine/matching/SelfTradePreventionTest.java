@@ -40,7 +40,7 @@ class SelfTradePreventionTest {
     }
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -52,7 +52,7 @@ class SelfTradePreventionTest {
     }
 
     @Test
-    void shouldCancelTheOldestAndGoOn() {
+    void shouldCancelTheOldestAndContinue() {
         final Response response = buy(SelfTradePrevention.CANCEL_OLDEST, "4");
         market.assertEvents(
                 "accepted 4",
@@ -75,7 +75,7 @@ class SelfTradePreventionTest {
     }
 
     @Test
-    void shouldDecrementBothAndGoOnWithTheRest() {
+    void shouldDecrementBothAndContinueWithTheRest() {
         final Response response = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4");
         market.assertEvents(
                 "accepted 4",

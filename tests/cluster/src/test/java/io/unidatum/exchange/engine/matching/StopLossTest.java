@@ -169,7 +169,7 @@ class StopLossTest {
     }
 
     @Test
-    void shouldGoOnFollowingItsEntryWithoutTheTakeProfitIfPersistent() {
+    void shouldContinueFollowingItsEntryWithoutTheTakeProfitIfPersistent() {
         accept(list(
                 ListType.BRACKET,
                 limit(BUY, "5", "100"),

@@ -38,7 +38,7 @@ class StopOrderTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -65,7 +65,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldTellOfAWaitingOrderAndItsTriggerExactly() {
+    void shouldWriteExactEventsForAWaitingOrderAndItsTrigger() {
         market.lastPrice("100");
         send(TAKER, stop(BUY, "2", "105"));
         // The worst price is 105 + 10 % = 115.5, so the hold is 2 x 115.5 plus the 0.2 % fee, or 231.462.
@@ -244,7 +244,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldElectAtOnceWhatTheLastPriceTriggersAlready() {
+    void shouldElectAtOnceAStopThatTheLastPriceHasReached() {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
         market.take();
@@ -261,7 +261,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldAnswerFromVersion6OnWithWhatAnOrderCameToThatIsTriggeredAtOnce() {
+    void shouldReturnTheFinalStatusOfAnImmediatelyTriggeredOrderFromVersion6On() {
         accept(market.exchange.operate(c -> c.setEncodingVersion(6)));
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
@@ -287,7 +287,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldKeepTheQueueThroughAHaltAndGoOnInItsOrder() {
+    void shouldKeepTheQueueThroughAHaltAndContinueInItsOrder() {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
         market.set(InstrumentStatus.AUCTION);

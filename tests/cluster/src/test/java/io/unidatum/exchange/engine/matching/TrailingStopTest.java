@@ -24,7 +24,7 @@ class TrailingStopTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -118,7 +118,7 @@ class TrailingStopTest {
     }
 
     @Test
-    void shouldLimitHowManyAreOneAccounts() {
+    void shouldLimitTheTrailingStopsOfOneAccount() {
         market.lastPrice("100");
         for (int i = 0; i < TrailingStops.MAX_PER_ACCOUNT; i++) {
             accept(send(MAKER, trailing(i % 2 == 0 ? BUY : SELL, "0.01", "5")));
@@ -129,7 +129,7 @@ class TrailingStopTest {
     }
 
     @Test
-    void shouldRefuseATriggerThatIsNoPrice() {
+    void shouldRefuseATriggerThatIsNotAValidPrice() {
         market.lastPrice("100");
         market.assertRejected(RejectReason.INVALID_TRAILING_OFFSET, send(MAKER, trailing(SELL, "1", "100")));
         market.assertRejected(RejectReason.INVALID_TRAILING_OFFSET, send(MAKER, trailing(SELL, "1", "0.001")));

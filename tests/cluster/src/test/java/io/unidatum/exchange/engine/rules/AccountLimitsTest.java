@@ -38,7 +38,7 @@ class AccountLimitsTest {
     }
 
     @Test
-    void shouldSayWhatTheLimitsAre() {
+    void shouldWriteAnEventWithTheNewLimits() {
         limits(ALICE, 0, "10", "0", "0");
         limits(ALICE, DEC_USD, "0", "500", "20");
         limits(ALICE, DEC_USD, "0", "0", "0");
@@ -123,7 +123,7 @@ class AccountLimitsTest {
     }
 
     @Test
-    void shouldCountWhatWasOpenBeforeThereWereLimits() {
+    void shouldCountOrdersThatWereOpenBeforeTheLimits() {
         accept(exchange.limit(ALICE, BUY, "8", "90"));
         accept(exchange.limit(BOB, SELL, "3", "90"));
         limits(ALICE, DEC_USD, "0", "0", "10");
@@ -133,7 +133,7 @@ class AccountLimitsTest {
     }
 
     @Test
-    void shouldCountWhatWaitsForItsTrigger() {
+    void shouldCountOrdersThatWaitForATrigger() {
         limits(ALICE, 0, "0", "0", "10");
         accept(special(
                 BUY, "6", "100", order -> order.orderType(OrderType.STOP_LIMIT).stopPrice(d("100"))));
@@ -152,7 +152,7 @@ class AccountLimitsTest {
     }
 
     @Test
-    void shouldTakeAQuoteAmountForTheNotional() {
+    void shouldUseAQuoteAmountAsTheNotional() {
         limits(ALICE, 0, "0", "500", "0");
         accept(exchange.limit(BOB, SELL, "8", "100"));
         refused(RejectReason.ACCOUNT_NOTIONAL_LIMIT, byQuoteAmount("500.01"));

@@ -21,7 +21,7 @@ class PostOnlyTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -51,7 +51,7 @@ class PostOnlyTest {
     }
 
     @Test
-    void shouldCrossInAnAuctionWhereNobodyTakes() {
+    void shouldCrossInAnAuctionSinceThereIsNoTaker() {
         market.sell("1", "100"); // order 1
         market.set(InstrumentStatus.AUCTION);
         market.take();

@@ -68,7 +68,7 @@ class PriceCollarTest {
     }
 
     @Test
-    void shouldNotTradeAtWhatIsOfferedTooCheaplyEither() {
+    void shouldNotTradeAgainstAnOfferBelowTheCollar() {
         market.lastPrice("100");
         market.rules(COLLAR, 0, 0);
         market.sell("1", "94.99");
@@ -115,7 +115,7 @@ class PriceCollarTest {
     }
 
     @Test
-    void shouldKillWhatMustBeFilledWithoutHalting() {
+    void shouldKillAFillOrKillOrderWithoutHalting() {
         market.lastPrice("100");
         market.rules(COLLAR, 0, 0);
         market.sell("1", "104");
@@ -127,7 +127,7 @@ class PriceCollarTest {
     }
 
     @Test
-    void shouldNotHaltWhatHasNeverTraded() {
+    void shouldNotHaltAMarketThatHasNeverTraded() {
         market.rules(COLLAR, 0, 0);
         market.sell("1", "1");
         market.sell("1", "1000");

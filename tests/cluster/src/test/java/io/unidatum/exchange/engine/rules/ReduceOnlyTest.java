@@ -37,7 +37,7 @@ class ReduceOnlyTest {
     }
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -67,7 +67,7 @@ class ReduceOnlyTest {
     }
 
     @Test
-    void shouldTakeOffWhatExceedsThePosition() {
+    void shouldCutTheQuantityThatExceedsThePosition() {
         market.buy("9", "99"); // order 3
         market.take();
         accept(send(TAKER, limit(SELL, "6", "101").reduceOnly())); // order 4
@@ -143,7 +143,7 @@ class ReduceOnlyTest {
     }
 
     @Test
-    void shouldCountOnlyWhatItMayTradeForFillOrKill() {
+    void shouldCountOnlyItsTradableQuantityForFillOrKill() {
         market.exchange.limit(MAKER, BUY, "5", "99"); // order 3
         accept(send(TAKER, limit(SELL, "4", "101").reduceOnly())); // order 4
         market.take();

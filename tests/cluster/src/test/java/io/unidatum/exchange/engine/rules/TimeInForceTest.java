@@ -32,7 +32,7 @@ class TimeInForceTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -63,7 +63,7 @@ class TimeInForceTest {
     }
 
     @Test
-    void shouldNotCountWhatItWouldNotTradeWith() {
+    void shouldNotCountQuantityThatItWouldNotTradeWith() {
         market.sell("1", "100"); // order 1
         market.exchange.limit(TAKER, SELL, "1", "100"); // order 2
         market.sell("1", "100"); // order 3
@@ -116,7 +116,7 @@ class TimeInForceTest {
     }
 
     @Test
-    void shouldRefuseAnExpiryThatMakesNoSense() {
+    void shouldRefuseAnInvalidExpiry() {
         final RejectReason invalid = RejectReason.INVALID_EXPIRE_TIME;
         market.assertRejected(invalid, send(MAKER, limit(SELL, "1", "100").in(TimeInForce.GTD)));
         market.assertRejected(invalid, send(MAKER, limit(SELL, "1", "100").until(market.exchange.now)));
@@ -154,7 +154,7 @@ class TimeInForceTest {
     }
 
     @Test
-    void shouldKnowNothingOfAllThisBeforeItIsSwitchedOn() {
+    void shouldBeUnsupportedBeforeItIsSwitchedOn() {
         final EngineFixture before = EngineFixture.opened();
         before.fund(MAKER, "100", "100");
         for (final OrderMessage message : new OrderMessage[] {

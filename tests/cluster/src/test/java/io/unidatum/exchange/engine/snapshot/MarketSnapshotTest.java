@@ -23,7 +23,7 @@ class MarketSnapshotTest {
     private final MarketFixture market = new MarketFixture();
 
     @Test
-    void shouldGoOnInTheMiddleOfATimedHalt() {
+    void shouldContinueInTheMiddleOfATimedHalt() {
         market.lastPrice("100");
         market.rules(50_000, 10 * SECOND, 5 * SECOND);
         market.sell("1", "110");
@@ -38,7 +38,7 @@ class MarketSnapshotTest {
     }
 
     @Test
-    void shouldGoOnInTheMiddleOfAnAuction() {
+    void shouldContinueInTheMiddleOfAnAuction() {
         market.lastPrice("100");
         market.rules(20_000, 0, 0);
         accept(market.status(InstrumentStatus.AUCTION, 7 * SECOND));
@@ -53,7 +53,7 @@ class MarketSnapshotTest {
     }
 
     @Test
-    void shouldGoOnWithACrossedBookThatIsHalted() {
+    void shouldContinueWithACrossedBookThatIsHalted() {
         market.set(InstrumentStatus.AUCTION);
         market.sell("1", "99");
         market.buy("2", "101");

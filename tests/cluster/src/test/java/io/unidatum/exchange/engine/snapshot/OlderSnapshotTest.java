@@ -55,7 +55,7 @@ class OlderSnapshotTest {
     }
 
     @Test
-    void shouldGoOnFromAVersionOneSnapshotWithEverythingSwitchedOn() {
+    void shouldContinueFromAVersionOneSnapshotWithEverythingSwitchedOn() {
         trade();
         final ExchangeStateMachine restored =
                 new ExchangeStateMachine((b, o, l, sequence, count, hash, position) -> {});

@@ -14,7 +14,7 @@ class BalancesTest {
     private static final int ASSETS = 64;
 
     @Test
-    void shouldKeepWhatPlainMapsKeep() {
+    void shouldMatchPlainMaps() {
         Property.tries(300).check(integers(0, 100_000).list(0, 200), steps -> {
             final AssetRegistry registry = new AssetRegistry();
             for (int id = 1; id <= ASSETS; id++) {

@@ -92,7 +92,7 @@ class CapacityTest {
     }
 
     @Test
-    void shouldRefuseOnlyWhatAddsOpenOrders() {
+    void shouldRefuseOnlyCommandsThatAddOpenOrders() {
         final long resting = market.sell("5", "100").orderId();
         accept(quote(MAKER, "110"));
         limit(Resource.ORDERS, 1);

@@ -49,7 +49,7 @@ class DeadlineHeapTest {
 
     @SuppressWarnings("unchecked")
     @Test
-    void shouldGiveWhatASortedListGives() {
+    void shouldMatchASortedList() {
         Property.tries(300).check(integers(0, ITEMS * 20 - 1).list(0, 300), changes -> {
             final Deadlines deadlines = new Deadlines();
             final DeadlineHeap<Timed> heap = (DeadlineHeap<Timed>) (DeadlineHeap<?>) deadlines.connections;
@@ -89,7 +89,7 @@ class DeadlineHeapTest {
     }
 
     @Test
-    void shouldDoWhatIsDueKindByKindUntilNothingIs() {
+    void shouldRunDueWorkKindByKindUntilNoneIsLeft() {
         final Deadlines deadlines = new Deadlines();
         final List<String> done = new ArrayList<>();
         final Expiries first = expiriesOf(1);

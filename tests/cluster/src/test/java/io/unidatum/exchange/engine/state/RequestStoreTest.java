@@ -35,7 +35,7 @@ class RequestStoreTest {
     private final Outcome outcome = new Outcome();
 
     @Test
-    void shouldRememberWhatPlainMapsDo() {
+    void shouldMatchPlainMaps() {
         Property.tries(300).check(inputs -> {
             final long key = inputs.draw("key", longs());
             final List<Integer> steps =

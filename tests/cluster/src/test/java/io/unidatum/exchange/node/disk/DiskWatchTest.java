@@ -31,7 +31,7 @@ class DiskWatchTest {
     }
 
     @Test
-    void shouldTakeWhatTheFileStoreHasForALimit() {
+    void shouldUseTheFileStoresSizeAsTheLimit() {
         final DiskWatch watch = new DiskWatch(0, 0);
         watch.update(900, 101);
         assertThat(watch.isScarce()).isFalse();
@@ -60,7 +60,7 @@ class DiskWatchTest {
     }
 
     @Test
-    void shouldCountOfTheLastFileOfARecordingOnlyWhatIsWritten() throws IOException {
+    void shouldCountOnlyTheWrittenPartOfARecordingsLastFile() throws IOException {
         Files.write(folder.resolve("archive.catalog"), new byte[10]);
         Files.write(folder.resolve("3-0.rec"), new byte[1_000]);
         Files.write(folder.resolve("3-1000.rec"), new byte[1_000]);

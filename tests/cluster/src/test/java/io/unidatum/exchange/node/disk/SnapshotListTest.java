@@ -28,7 +28,7 @@ class SnapshotListTest {
     }
 
     @Test
-    void shouldPairWhatWasTakenAtTheSamePosition() {
+    void shouldPairRecordingsOfTheSamePosition() {
         try (RecordingLog log = new RecordingLog(folder.toFile(), true)) {
             log.appendTerm(7, 0, 0, 100);
             take(log, 1_000, 11, 10, 200);
@@ -44,7 +44,7 @@ class SnapshotListTest {
     }
 
     @Test
-    void shouldPassOverWhatIsNotValid() {
+    void shouldSkipInvalidatedSnapshots() {
         try (RecordingLog log = new RecordingLog(folder.toFile(), true)) {
             log.appendTerm(7, 0, 0, 100);
             take(log, 1_000, 11, 10, 200);

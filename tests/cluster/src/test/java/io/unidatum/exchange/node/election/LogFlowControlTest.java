@@ -44,7 +44,7 @@ class LogFlowControlTest {
     }
 
     @Test
-    void shouldStopWaitingForOneThatStandsStillUntilItMovesAgain() {
+    void shouldStopWaitingForOneThatStallsUntilItMovesAgain() {
         positions.put(1L, TERM / 4);
         assertThat(sendAll(400 * MS)).isEqualTo(TERM / 4);
         assertThat(sendAll(200 * MS)).isEqualTo(TERM / 4 + WINDOW);
@@ -56,7 +56,7 @@ class LogFlowControlTest {
     }
 
     @Test
-    void shouldNotWaitForOneThatHearsNothingAnyMoreOrIsGone() {
+    void shouldNotWaitForAReceiverThatIsUnreachableOrGone() {
         positions.put(1L, TERM / 2);
         assertThat(sendAll(MS)).isEqualTo(TERM / 2 + WINDOW);
 

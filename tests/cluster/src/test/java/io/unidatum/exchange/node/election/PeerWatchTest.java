@@ -23,7 +23,7 @@ class PeerWatchTest {
     private final List<Integer> ended = new CopyOnWriteArrayList<>();
 
     @Test
-    void shouldTellThatAProcessHasEndedEachTime() throws IOException {
+    void shouldReportEachEndOfAProcess() throws IOException {
         try (PeerWatch watch = PeerWatch.launch(members.get(0), members, ended::add)) {
             for (int i = 1; i <= 2; i++) {
                 final int times = i;
@@ -38,7 +38,7 @@ class PeerWatchTest {
     }
 
     @Test
-    void shouldNotTakeABrokenConnectionForTheEndOfTheProcess() throws IOException {
+    void shouldNotMistakeABrokenConnectionForTheEndOfTheProcess() throws IOException {
         final ByteBuffer incarnation = ByteBuffer.allocate(Long.BYTES).putLong(0, 7);
         try (ServerSocket peer = new ServerSocket()) {
             peer.bind(new InetSocketAddress("127.0.0.1", consensusPort(1)));
@@ -60,7 +60,7 @@ class PeerWatchTest {
     }
 
     @Test
-    void shouldTellOfAPeerThatSaysGoodbyeBeforeItsProcessEnds() throws IOException {
+    void shouldReportAPeerThatLeavesBeforeItsProcessEnds() throws IOException {
         try (PeerWatch watch = PeerWatch.launch(members.get(0), members, ended::add);
                 PeerWatch peer = PeerWatch.launch(members.get(1), members, member -> {})) {
             ExchangeTestCluster.await("links", () -> watch.linksUp() == 1 && peer.linksUp() == 1);
@@ -101,7 +101,7 @@ class PeerWatchTest {
     }
 
     @Test
-    void shouldNotTakeAPeerForEndedThatWasNeverThere() throws IOException {
+    void shouldNotReportAPeerAsEndedThatNeverConnected() throws IOException {
         try (PeerWatch watch = PeerWatch.launch(members.get(0), members, ended::add);
                 PeerWatch peer = PeerWatch.launch(members.get(1), members, member -> {})) {
             ExchangeTestCluster.await("links", () -> watch.linksUp() == 1 && peer.linksUp() == 1);

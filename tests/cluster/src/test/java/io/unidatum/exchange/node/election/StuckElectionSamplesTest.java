@@ -20,7 +20,7 @@ class StuckElectionSamplesTest {
     }
 
     @Test
-    void shouldFindAReplayThatStandsStillAndWaitForOneThatIsLong() {
+    void shouldFindAReplayThatStallsAndWaitForOneThatIsLong() {
         for (final String state : List.of("LEADER_REPLAY", "FOLLOWER_REPLAY")) {
             assertThat(looks(100, state, 0, 1)).as(state).isFalse();
             assertThat(looks(4, state, 0, 0)).as(state).isTrue();
@@ -28,7 +28,7 @@ class StuckElectionSamplesTest {
     }
 
     @Test
-    void shouldLetAnElectionGoOnThatTriesAgain() {
+    void shouldLetAnElectionContinueWhileItRetries() {
         assertThat(looks(100, "FOLLOWER_LOG_AWAIT", 1, 0)).isFalse();
     }
 

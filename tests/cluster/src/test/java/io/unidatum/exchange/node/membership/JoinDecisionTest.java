@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when a member without data may start, and what it must copy first. */
 class JoinDecisionTest {
     @Test
-    void shouldFoundAClusterOnlyIfAllOthersSayThatTheyHaveNoData() {
+    void shouldFoundAClusterOnlyIfAllOthersReportNoData() {
         assertThat(JoinDecision.of(List.of(empty(1), empty(2)), 3).action()).isEqualTo(JoinDecision.Action.FOUND);
         assertThat(JoinDecision.of(List.of(empty(1)), 3).action()).isEqualTo(JoinDecision.Action.WAIT);
         assertThat(JoinDecision.of(List.of(), 3).action()).isEqualTo(JoinDecision.Action.WAIT);
@@ -30,7 +30,7 @@ class JoinDecisionTest {
     }
 
     @Test
-    void shouldNotTrustALeaderThatNobodyElseFollows() {
+    void shouldNotTrustALeaderWithoutFollowers() {
         assertThat(JoinDecision.of(List.of(leader(0, 7)), 3).action()).isEqualTo(JoinDecision.Action.WAIT);
         assertThat(JoinDecision.of(List.of(leader(0, 7), follower(2, 0, 6)), 3).action())
                 .isEqualTo(JoinDecision.Action.WAIT);
@@ -47,7 +47,7 @@ class JoinDecisionTest {
     }
 
     @Test
-    void shouldSayWhenAMemberWasNotSeenFollowing() {
+    void shouldNotBeUnanimousIfAMemberWasNotSeenFollowing() {
         final List<MemberState> others = List.of(leader(0, 7), follower(1, 0, 7), follower(2, 0, 7));
 
         assertThat(JoinDecision.of(others, 5).action()).isEqualTo(JoinDecision.Action.COPY);
@@ -62,7 +62,7 @@ class JoinDecisionTest {
     }
 
     @Test
-    void shouldComeThroughJsonAsItWas() {
+    void shouldRoundTripThroughJson() {
         final MemberState state = follower(2, 0, 7);
         final MemberState back = MemberState.fromMap(state.toMap());
 

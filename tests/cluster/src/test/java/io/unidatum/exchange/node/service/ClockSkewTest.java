@@ -29,7 +29,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void shouldTellOfAClockThatIsBehindAndForgetThePastWindow() {
+    void shouldReportAClockThatIsBehindAndForgetThePreviousWindow() {
         skew.sample(1_000_000, 1_003_000, 0);
         skew.sample(1_000_000, 1_003_000, 10 * SECOND_NS);
         assertThat(skew.skewMs()).isEqualTo(-3_000);

@@ -29,7 +29,7 @@ class LogLookaheadTest {
     private int tail;
 
     @Test
-    void shouldFindTheCommandsBehindOne() {
+    void shouldFindTheFollowingCommands() {
         final int first = command();
         final int second = command();
         final int third = command();
@@ -80,7 +80,7 @@ class LogLookaheadTest {
     }
 
     @Test
-    void shouldPassOverWhatIsNoWholeCommand() {
+    void shouldSkipIncompleteCommands() {
         final int first = command();
         final int begin = command();
         FrameDescriptor.frameFlags(term, begin, FrameDescriptor.BEGIN_FRAG_FLAG);
@@ -123,7 +123,7 @@ class LogLookaheadTest {
     }
 
     @Test
-    void shouldStopAtALengthThatCannotBe() {
+    void shouldStopAtAnInvalidLength() {
         final int first = command();
         final int second = command();
         command();
@@ -138,7 +138,7 @@ class LogLookaheadTest {
     }
 
     @Test
-    void shouldSurviveWhateverBytesThereAre() {
+    void shouldSurviveRandomBytes() {
         final long hash = machine.stateHash();
         final Random random = new Random(11);
         for (int round = 0; round < 200; round++) {

@@ -21,7 +21,7 @@ class PostgresRelayTest {
     private final Semaphore logCopied = new Semaphore(0);
 
     @Test
-    void shouldHoldBackWhatTheServerSendsUntilTheLogHasBeenCopiedUpToThen() throws Exception {
+    void shouldDelayTheServersDataUntilTheLogHasBeenCopiedThatFar() throws Exception {
         final int port = FreePorts.basePort(1);
         final String dead = "127.0.0.1:" + (port + 1);
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

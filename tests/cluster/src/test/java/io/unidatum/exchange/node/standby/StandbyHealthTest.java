@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StandbyHealthTest {
     @Test
-    void shouldTellWhichFieldsAnOlderBuildLacks() throws IOException {
+    void shouldReportWhichFieldsAnOlderBuildLacks() throws IOException {
         final JsonNode body = new ObjectMapper().readTree("""
                 {"component":"standby","status":"UP","memberId":1,"version":"0.2.0","role":"STANDBY","hasCopy":true,
                  "following":true,"commitPosition":96,"lagMs":5,"postgresLagMs":7,"failing":0,"leases":"UNUSED"}""");

@@ -38,7 +38,7 @@ class NodeErrorsTest {
     }
 
     @Test
-    void shouldKeepSilentOfEndsWhileTheNodeIsClosed() throws InterruptedException {
+    void shouldIgnoreFatalErrorsWhileTheNodeCloses() throws InterruptedException {
         errors.onEnding();
 
         run(errors, new InternalError("the driver has gone"));

@@ -41,7 +41,7 @@ class DestinationTest {
     }
 
     @Test
-    void shouldPayNowhereWhatIsMeantForANetworkThatIsNotThere() {
+    void shouldNotPayADestinationOnAnUnknownNetwork() {
         final Destination other = Destination.parse(BOB + "on10");
         assertThat(other.on(other.among(all, "USD"))).isEmpty();
     }

@@ -48,7 +48,7 @@ class BitcoinAddressTest {
                 + "512079be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798",
         "3P14159f73E4gFr7JterCCQh9QjiTjiZrG, a914e9c3dd0c07aac76179ebc76a6c78d4d67c6c160a87"
     })
-    void shouldPayTo(final String address, final String script) {
+    void shouldConvertAValidAddressToItsScript(final String address, final String script) {
         final byte[] bytes = BitcoinAddress.script(address, BitcoinChain.MAIN).orElseThrow();
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(script);
         assertThat(BitcoinAddress.ofScript(bytes, BitcoinChain.MAIN))
@@ -73,7 +73,7 @@ class BitcoinAddressTest {
                 "3P14159f73E4gFr7JterCCQh9QjiTjiZrH",
                 "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed"
             })
-    void shouldRefuse(final String address) {
+    void shouldRefuseAnInvalidAddress(final String address) {
         assertThat(BitcoinAddress.script(address, BitcoinChain.MAIN)).isEmpty();
     }
 

@@ -17,7 +17,7 @@ class BitcoinReaderTest {
             BitcoinChain.REGTEST);
 
     @Test
-    void shouldReadWhatIsSignedHere() {
+    void shouldReadItsOwnSignedTransactions() {
         final BitcoinReader.Transaction read =
                 BitcoinReader.transaction(HexFormat.of().parseHex(signed.raw()));
         assertThat(read.id()).isEqualTo(signed.id());

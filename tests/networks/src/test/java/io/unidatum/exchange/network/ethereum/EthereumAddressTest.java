@@ -18,7 +18,7 @@ class EthereumAddressTest {
                 "0xdbF03B407c01E7cD3CBea99509d93f8DDDC8C6FB",
                 "0xD1220A0cf47c7B9Be7A2E6BA89F429762e7b9aDb"
             })
-    void shouldHaveOneForm(final String address) {
+    void shouldHaveOneCanonicalForm(final String address) {
         assertThat(EthereumAddress.canonical(address)).contains(address);
         assertThat(EthereumAddress.canonical(address.toLowerCase(Locale.ROOT))).contains(address);
         assertThat(EthereumAddress.canonical(address.toUpperCase(Locale.ROOT))).contains(address);
@@ -38,7 +38,7 @@ class EthereumAddressTest {
                 "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed0",
                 "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd"
             })
-    void shouldRefuseWhatIsMistypedOrOfAnotherNetwork(final String text) {
+    void shouldRefuseMistypedAddressesAndThoseOfOtherNetworks(final String text) {
         assertThat(EthereumAddress.canonical(text)).isEmpty();
     }
 }

@@ -53,7 +53,7 @@ class EthereumTest {
     }
 
     @Test
-    void shouldFindWhatATransactionSends() throws IOException {
+    void shouldReadATransactionsTransfers() throws IOException {
         final String id = anvil.pay(alice, FINNEY);
         assertThat(newest(network).arrivals()).containsExactly(new Arrival(id, alice, "ETH", FINNEY));
         assertThat(newest(NetworkFile.open(settings(false), anvil.url())).arrivals())
@@ -61,7 +61,7 @@ class EthereumTest {
     }
 
     @Test
-    void shouldAddUpWhatAContractPaysToMany() throws IOException {
+    void shouldAddUpAContractsPaymentsToManyRecipients() throws IOException {
         final String id = anvil.send(
                 null,
                 FINNEY.multiply(BigInteger.TEN),
@@ -74,7 +74,7 @@ class EthereumTest {
 
     /** The transaction succeeds, and the innermost call shows no error: only the enclosing call was reverted. */
     @Test
-    void shouldNotFindWhatWasTakenBack() throws IOException {
+    void shouldDisregardARevertedTransfer() throws IOException {
         final String id = anvil.send(null, FINNEY.shiftLeft(2), payingAndTakingBack(alice, FINNEY));
         assertThat(anvil.call("eth_getTransactionReceipt", id).path("status").asText())
                 .isEqualTo("0x1");

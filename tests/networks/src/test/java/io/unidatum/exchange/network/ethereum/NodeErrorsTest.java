@@ -61,7 +61,7 @@ class NodeErrorsTest {
         "historical state is not available, PERMANENT, 1",
         "insufficient funds, PERMANENT, 4"
     })
-    void shouldNotTakeANodesErrorForAFreeze(final String message, final ReplyClass expected, final int calls) {
+    void shouldNotMistakeANodesErrorForAFreeze(final String message, final ReplyClass expected, final int calls) {
         script = (method, parameters) -> error(-32_000, message, "");
         assertThatThrownBy(this::blocker)
                 .isInstanceOfSatisfying(
@@ -80,7 +80,7 @@ class NodeErrorsTest {
         "-32000, Transaction processing could not be completed due to an exception: INVALID_OPERATION, ''",
         "-32015, VM execution error., Reverted 0x"
     })
-    void shouldTakeAFailedExecutionForAFreeze(final int code, final String message, final String data)
+    void shouldTreatAFailedExecutionAsAFreeze(final int code, final String message, final String data)
             throws NodeException {
         script = (method, parameters) -> error(code, message, data);
         assertThat(blocker()).isPresent();
@@ -138,7 +138,7 @@ class NodeErrorsTest {
         "internal error, REFUSED",
         "execution reverted: underpriced, REFUSED"
     })
-    void shouldTellWhyATransactionWasNotTaken(final String message, final Outcome expected) {
+    void shouldReportWhyATransactionWasNotAccepted(final String message, final Outcome expected) {
         script = (method, parameters) -> "eth_sendRawTransaction".equals(method) ? error(-32_000, message, "") : "null";
         assertThat(broadcast(1)).isEqualTo(expected);
     }
@@ -151,7 +151,7 @@ class NodeErrorsTest {
     }
 
     @Test
-    void shouldNotTakeATransactionThatIsNotIndexedYetForUnknown() {
+    void shouldNotMistakeATransactionThatIsNotIndexedYetForUnknown() {
         script = (method, parameters) -> error(-32_000, "transaction indexing is in progress", "");
         assertThatThrownBy(() -> TransactionParties.lookUp(node.url(), List.of("0x1")))
                 .hasMessageContaining("indexing");

@@ -105,7 +105,7 @@ class OtherNodesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STRUCT_LOGS", "ERIGON_MISSING_TRACES", "TRACE_TIMEOUTS"})
-    void shouldNameWhatCannotBeTracedAndFindTheRest(final Quirk quirk) throws IOException {
+    void shouldNameUntraceableTransactionsAndFindRest(final Quirk quirk) throws IOException {
         node.imitate(quirk);
         final Block block = block(1);
         assertThat(block.arrivals()).containsExactly(plain, token);
@@ -119,7 +119,7 @@ class OtherNodesTest {
         "\"(CALL|CREATE)\", \"TRANSFER\"",
         "\"from\", \"sender\""
     })
-    void shouldTakeATransactionsValueFromItselfIfItsTraceMakesNoSense(final String truth, final String lie)
+    void shouldUseATransactionsOwnValueIfItsTraceIsInvalid(final String truth, final String lie)
             throws IOException {
         node.lie("debug_.*", truth, lie);
         final Block block = block(1);
@@ -181,7 +181,7 @@ class OtherNodesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3})
-    void shouldShrinkBatchesToWhatTheNodeAccepts(final int limit) throws IOException {
+    void shouldShrinkBatchesToTheNodesLimit(final int limit) throws IOException {
         node.limitBatches(limit);
         assertReadsAllBlocks();
     }

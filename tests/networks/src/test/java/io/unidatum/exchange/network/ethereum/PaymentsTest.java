@@ -76,7 +76,7 @@ abstract class PaymentsTest {
     }
 
     @Test
-    void shouldFindWhatArrivesAndWhatWasTakenBack() throws Exception {
+    void shouldFindArrivalsAndIgnoreRevertedTransfers() throws Exception {
         network.chain();
         final String alice = new Addresses(settings).deposit(1_001);
         final String ether = node.pay(alice, ETHER);
@@ -91,7 +91,7 @@ abstract class PaymentsTest {
 
     /** Geth requires a 10 % higher fee for a replacement, and estimates gas by the rules of its own forks. */
     @Test
-    void shouldPayReplaceAndCountWhatItCosts() throws Exception {
+    void shouldPayReplaceAndCountTheCost() throws Exception {
         send(token, 0, "40c10f19" + word(wallet) + "%064x".formatted(10));
         block(node.pay(wallet, ETHER));
         final NetworkAsset ether = settings.asset("ETH");
@@ -124,7 +124,7 @@ abstract class PaymentsTest {
 
     /** A transfer that would fail is detected before anything is sent. */
     @Test
-    void shouldTellWhatTheNetworkWouldNeverDo() throws Exception {
+    void shouldReportADefiniteRefusalWhenPricing() throws Exception {
         block(send(token, 0, "000af2a1" + word(BOB) + "%064x".formatted(1)));
         assertThatThrownBy(() -> payments.price(wallet, BOB, settings.asset("USD"), BigInteger.ZERO))
                 .isInstanceOfSatisfying(

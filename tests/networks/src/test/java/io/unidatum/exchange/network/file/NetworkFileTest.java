@@ -98,7 +98,7 @@ sUDFdp6W1EGMcet8",
                 "0.001 | \"0,001\" | minimum must be a number",
                 "}] | } | line"
             })
-    void shouldSayWhatIsWrong(final String right, final String wrong, final String message) throws IOException {
+    void shouldExplainAnInvalidFile(final String right, final String wrong, final String message) throws IOException {
         final String text = GOOD.replace(right, wrong);
         assertThat(text).isNotEqualTo(GOOD);
         assertThatThrownBy(() -> NetworkFile.load(file(text)))
@@ -108,7 +108,7 @@ sUDFdp6W1EGMcet8",
     }
 
     @Test
-    void shouldSayThatThereIsNoFile() {
+    void shouldReportAMissingFile() {
         assertThatThrownBy(() -> NetworkFile.load(folder.resolve("none.json")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("none.json: cannot be read (NoSuchFile");

@@ -66,7 +66,7 @@ class Bip32KeyTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithAPublicKeyAndNeverQuoteIt() {
+    void shouldExplainAnInvalidPublicKeyWithoutQuotingIt() {
         final String text = at(SEED_1, "m").publicKey().toString();
         final String secret = "xprv9s21ZrQH143K3QTDL4LXw2F7HEK3wJUD2nW2nRk4stbPy6cq3jPPqjiC"
                 + "hkVvvNKmPGJxWUtg6LnF5kejMRNNU3TGtRBeJgk33yuGBxrMPHi";

@@ -26,7 +26,7 @@ class MasterSeedTest {
     }
 
     @Test
-    void shouldRefuseASeedThatOthersCanReadOrThatIsNone() throws IOException {
+    void shouldRefuseAReadableOrMalformedSeed() throws IOException {
         final Path file = folder.resolve("seed");
         Files.writeString(file, "00".repeat(32));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

@@ -55,7 +55,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldTakeWhatIsSetToNothingAsNotSet() {
+    void shouldTreatAnEmptyValueAsUnset() {
         final SettingSource source = SettingSource.load(Map.of("REST_PORT", " "));
 
         final CommandLine.ParseResult result =
@@ -65,7 +65,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldNameTheSettingItsOriginAndWhatIsAllowed() throws Exception {
+    void shouldNameTheSettingItsOriginAndTheAllowedValues() throws Exception {
         assertThat(execute(Map.of("REST_PORT", "abc"), "run"))
                 .isEqualTo(new Result(
                         2, "", "exchange: REST_PORT=abc in the environment must be a port from 1 to 65535\n"));
@@ -145,7 +145,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldSayWhichFileIsMissingOrMalformed() throws Exception {
+    void shouldNameAMissingOrMalformedFile() throws Exception {
         assertThat(execute(Map.of("EXCHANGE_ENV_FILE", "/nowhere/settings"), "config"))
                 .isEqualTo(new Result(2, "", "EXCHANGE_ENV_FILE=/nowhere/settings: there is no such file"));
         final Path file = Files.writeString(folder.resolve("settings"), "this is no setting\n");

@@ -42,7 +42,7 @@ class AdvisoryListTest {
     }
 
     @Test
-    void shouldTellAffectedVersionsFromOthers() {
+    void shouldDistinguishAffectedVersionsFromOthers() {
         final Advisory fixed = Advisory.parse("g:a\tGHSA-1\tCVE-1\t4.2.0.Alpha1\t4.2.5.Final");
         final Advisory lastAffected = Advisory.parse("g:a\tGHSA-2\t-\t0\t>2.9");
         final Advisory open = Advisory.parse("g:a\tGHSA-3\t-\t3.0\t-");

@@ -88,7 +88,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void shouldHandOnEverySettingButWhereThingsAre() {
+    void shouldPassOnEverySettingExceptLocations() {
         final Set<String> kept = new TreeSet<>();
         settings().stream()
                 .filter(entry -> !ELSEWHERE.containsAll(entry.users()))
@@ -137,7 +137,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void shouldNoticeWhenAContainerIsNotWell() {
+    void shouldGiveEveryLongRunningContainerAHealthCheck() {
         services.forEach((name, service) -> {
             // One-shot containers report through their exit code and need no health check.
             if (!"no".equals(map(service).get("restart"))) {
@@ -149,7 +149,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void shouldOpenNothingToTheWorldByItself() {
+    void shouldExposeNoPublicPortByDefault() {
         services.forEach((name, service) -> assertThat(strings(service, "ports"))
                 .as(name)
                 .allMatch(port -> port.startsWith("127.0.0.1:") || port.startsWith("${PUBLIC_HOST:-127.0.0.1}:")));
@@ -157,7 +157,7 @@ class ComposeFileTest {
 
     /** Operators' commands also query the DeCoin node. */
     @Test
-    void shouldLetOperatorsReachWhatTheLedgerReaches() {
+    void shouldGiveOperatorsTheSameNetworkAccessAsTheLedger() {
         assertThat(strings(services.get("operator"), "networks"))
                 .containsAll(
                         map(map(services.get("decoin-ledger")).get("networks")).keySet());
@@ -173,7 +173,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void shouldMountWhatIsThere() {
+    void shouldMountOnlyExistingPaths() {
         services.forEach((name, service) -> strings(service, "volumes").forEach(volume -> {
             final String source = VARIABLE.matcher(volume).replaceAll("$2").split(":")[0];
             if (source.startsWith("./")) {

@@ -80,7 +80,7 @@ class LoadBalancerTest {
     }
 
     @Test
-    void shouldKeepFromTheWorldWhatIsForTheInside() {
+    void shouldRefuseInternalPaths() {
         assertThat(Stream.of(
                         "/metrics",
                         "/operator",

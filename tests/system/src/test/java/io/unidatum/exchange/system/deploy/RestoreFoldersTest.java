@@ -30,7 +30,7 @@ class RestoreFoldersTest {
     }
 
     @Test
-    void shouldRestoreTwiceAndKeepWhatEachRestoreReplaced() throws Exception {
+    void shouldRestoreTwiceAndKeepTheDataThatEachRestoreReplaced() throws Exception {
         stage("first backup");
         run("replace_folder node 1").assertSuccess();
         stage("second backup");

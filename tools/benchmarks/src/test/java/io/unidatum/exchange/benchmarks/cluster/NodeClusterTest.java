@@ -29,7 +29,7 @@ class NodeClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {BenchmarkNode.EXCHANGE, BenchmarkNode.ECHO})
     @Slow
-    void shouldCarryOutTheOrdersOverAndOver(final String service) throws Exception {
+    void shouldExecuteTheOrderCycleRepeatedly(final String service) throws Exception {
         final Traffic traffic = new Traffic(EncodingVersions.LAST, false, TimeUnit.SECONDS.toNanos(10));
         new Cycles(traffic.encoding(), 1).remote(folder.resolve("cycle"), COMMANDS);
         final OrderCycle cycle = new OrderCycle(folder.resolve("cycle"));

@@ -45,7 +45,7 @@ class StepRunnerTest {
     }
 
     @Test
-    void shouldPassTheEarlierBuildAndRecordWhatWasRun() throws Exception {
+    void shouldPassTheEarlierBuildAndRecordTheSteps() throws Exception {
         runner.run(STEPS);
 
         assertThat(calls()).containsExactly("new path from old", "new engine", "new engine");

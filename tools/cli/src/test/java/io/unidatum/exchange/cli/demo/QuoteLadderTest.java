@@ -58,7 +58,7 @@ class QuoteLadderTest {
     }
 
     @Test
-    void shouldQuoteOnlyWhatItCanAfford() {
+    void shouldQuoteOnlyWithinItsFunds() {
         final JsonNode quotes = ladder.massQuote(0, 40_000 * Decimal8.ONE);
 
         assertThat(quotes.path("asks")).isEmpty();

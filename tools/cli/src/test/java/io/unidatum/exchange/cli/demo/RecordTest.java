@@ -15,7 +15,7 @@ class RecordTest {
     private final Record record = new Record();
 
     @Test
-    void remembersWhatWasAcknowledged() {
+    void remembersAcknowledgedOrders() {
         record.onResponse(request("a"), accepted("7", "a", 100), TimeUnit.MILLISECONDS.toNanos(3));
         record.onResponse(request("b"), accepted("8", "b", 90), TimeUnit.MILLISECONDS.toNanos(5));
         assertThat(record.acknowledged())
@@ -47,7 +47,7 @@ class RecordTest {
     }
 
     @Test
-    void tellsRefusalsFromDoubts() {
+    void distinguishesRefusalsFromDoubts() {
         final ObjectNode error = NODES.objectNode();
         error.putObject("error").put("code", "NO_LIQUIDITY");
         record.onResponse(request("a"), new RestResponse(422, error, 0), 1);

@@ -25,7 +25,7 @@ class EmbeddedServersTest {
     private static Path folder;
 
     @Test
-    void shouldKeepWhatPostgresHoldsOverARestartAndKnowItsPassword() throws Exception {
+    void shouldKeepPostgresDataAndPasswordAcrossARestart() throws Exception {
         final int port = FreePorts.basePort(1);
         final String password = "it's a $ecret";
         final PostgresServer server = postgres("pg", port, "exchange", password);

@@ -12,7 +12,7 @@ class RegistryTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    void shouldSayWhenThereIsNothing() throws Exception {
+    void shouldReportAnEmptyRegistry() throws Exception {
         assertThat(run("list")).isEqualTo(2);
         assertThat(out).hasToString("There is no drill yet.\n");
     }

@@ -45,7 +45,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void everyRowIsAsTheModelSaysWithASeededBook() throws IOException {
+    void allRowsMatchTheModelWhenTheBookIsSeeded() throws IOException {
         new LobsterModel(1, true).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =
                 exchange.run("replay", messages.toString(), "--book", book.toString(), "--size-unit", "0.1");
@@ -57,7 +57,7 @@ class ReplayCommandTest {
 
     @Test
     @Slow
-    void everyRowIsAsTheModelSaysWhenTheBookBeginsEmpty() throws IOException {
+    void eachRowMatchesTheModelWhenBookBeginsEmpty() throws IOException {
         new LobsterModel(2, false).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =
                 exchange.run("replay", messages.toString(), "--book", book.toString(), "--size-unit", "0.1");
@@ -84,7 +84,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void cancelsWhatTestAccountsHaveInTheBookAndSaysSo() throws IOException {
+    void reportsAndCancelsTheOpenOrdersOfTestAccounts() throws IOException {
         try (RestClient rest = new RestClient("127.0.0.1", exchange.restPort(), 1)) {
             final ObjectNode order = JsonNodeFactory.instance
                     .objectNode()
@@ -114,7 +114,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void saysWhichLineIsWrong() throws IOException {
+    void namesTheWrongLine() throws IOException {
         Files.writeString(messages, "34200.1,1,1,5,1000000,1\n34200.2,1,2,five,1000000,1\n");
         final ExchangeRig.Run run = exchange.run("replay", messages.toString());
         assertThat(run.exitCode()).isEqualTo(1);
@@ -122,7 +122,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void saysThatTheFilesDoNotBelongTogether() throws IOException {
+    void refusesFilesThatDoNotBelongTogether() throws IOException {
         final LobsterModel model = new LobsterModel(5, true).run(50);
         model.write(messages, book);
         Files.write(book, model.books().subList(0, 49));
@@ -133,7 +133,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void saysThatTheExchangeDoesNotRun() throws IOException {
+    void reportsThatTheExchangeIsNotRunning() throws IOException {
         new LobsterModel(6, false).run(5).write(messages, book);
         final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--rest-port", "1");
         assertThat(run.exitCode()).isEqualTo(1);

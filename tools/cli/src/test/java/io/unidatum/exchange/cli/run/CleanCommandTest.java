@@ -30,7 +30,7 @@ class CleanCommandTest {
     }
 
     @Test
-    void shouldEraseAnExchangeWithoutTestAccountsOnlyWhenToldTwice() throws Exception {
+    void shouldRequireTheProductionFlagToEraseAnExchangeWithoutTestAccounts() throws Exception {
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
         Files.writeString(folder.bootstrapMark(), "1 ab cd ef 01 false\n");

@@ -66,7 +66,7 @@ class SupervisorTest {
     }
 
     @Test
-    void shouldSayThatAJvmRanOutOfMemory() {
+    void shouldReportThatAJvmRanOutOfMemory() {
         supervisor.start(new ProcessSpec(
                 "node-1",
                 1,
@@ -94,7 +94,7 @@ class SupervisorTest {
     }
 
     @Test
-    void shouldStopStepByStepAndKillWhatDoesNotStop() throws Exception {
+    void shouldStopStepByStepAndKillUnresponsiveProcesses() throws Exception {
         final Path order = folder.resolve("order");
         supervisor.start(
                 spec("first", 1, "trap 'echo first >> " + order + "; exit 0' TERM; " + busy("first"), up("first")));
@@ -141,7 +141,7 @@ class SupervisorTest {
     }
 
     @Test
-    void shouldSayThatAProcessIsNotReadyInTimeAndNameItsLog() {
+    void shouldReportAProcessThatIsNotReadyInTimeAndNameItsLog() {
         supervisor.start(spec("slow", 1, "echo I am slow; sleep 600", () -> false));
 
         assertThatThrownBy(() -> supervisor.awaitReady("slow", () -> true))

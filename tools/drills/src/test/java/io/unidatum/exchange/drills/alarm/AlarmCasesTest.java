@@ -16,7 +16,7 @@ class AlarmCasesTest {
 
     /** Keeps the drill's steps consistent with the runbook. */
     @Test
-    void shouldFollowTheRunbookByTheLetter() throws IOException {
+    void shouldQuoteTheRunbookExactly() throws IOException {
         final StringBuilder pages = new StringBuilder();
         for (final String page : List.of("runbook", "settlement", "networks")) {
             pages.append(Files.readString(Path.of("../../docs/operators/" + page + ".md"))

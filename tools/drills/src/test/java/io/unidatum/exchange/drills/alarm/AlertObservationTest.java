@@ -24,7 +24,7 @@ class AlertObservationTest {
     }
 
     @Test
-    void shouldNotCountWhatGoesByItself() {
+    void shouldNotCountAnAlertThatClearsByItself() {
         observation.update(true, at(2));
         observation.update(false, at(3));
 
@@ -32,7 +32,7 @@ class AlertObservationTest {
     }
 
     @Test
-    void shouldNotCountWhatFiresOnlyAfterwards() {
+    void shouldNotCountAnAlertThatFiresOnlyAfterwards() {
         observation.follow("start it", at(2));
         observation.update(true, at(3));
         observation.update(false, at(4));

@@ -22,7 +22,7 @@ class DiskImageTest {
     private Path folder;
 
     @Test
-    void shouldHaveWritersWaitWhileItStandsStill() throws Exception {
+    void shouldHaveWritersWaitWhileItStalls() throws Exception {
         assumeTrue(DiskImage.unavailableReason().isEmpty(), () -> DiskImage.unavailableReason()
                 .get());
         final Path mounted = folder.resolve("disk");

@@ -22,7 +22,7 @@ class VolatileDiskTest {
     private static final int SECTOR = 512;
 
     @Test
-    void shouldKeepWhatWasFlushedAndTearWhatWasNot(@TempDir final Path folder) throws IOException {
+    void shouldKeepFlushedWritesAndTearTheOthers(@TempDir final Path folder) throws IOException {
         final Optional<String> unavailableReason = VolatileDisk.unavailableReason();
         assumeTrue(unavailableReason.isEmpty(), unavailableReason::get);
         final Path file = folder.resolve("disk/file");

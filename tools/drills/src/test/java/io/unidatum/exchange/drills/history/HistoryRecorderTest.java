@@ -26,7 +26,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void shouldReadBackWhatWasRecorded() throws IOException {
+    void shouldReadBackTheRecordedOperations() throws IOException {
         try (HistoryRecorder recorder = HistoryRecorder.create(file())) {
             final Invocation first = recorder.invoke("a", "gateway", 1001, ORDER);
             final Invocation second = recorder.invoke("b", "gateway-1", 1001, RecordedRequest.cancel("cd", 17));
@@ -52,7 +52,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void shouldTellAFateOnce() throws IOException {
+    void shouldRecordOnlyTheFirstOutcome() throws IOException {
         try (HistoryRecorder recorder = HistoryRecorder.create(file())) {
             final Invocation invocation = recorder.invoke("a", "gateway", 1001, ORDER);
             invocation.unknown("timeout");
@@ -97,7 +97,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void shouldKnowARequestIdFromItsKey() {
+    void shouldDeriveARequestIdFromItsKey() {
         // The expected id is the first 16 bytes of the SHA-256 of "1001:rent-2026-11".
         assertThat(RequestIds.ofIdempotencyKey(1001, "rent-2026-11")).isEqualTo(EXPECTED_ID);
         assertThat(RequestIds.of(1, -1)).isEqualTo("0000000000000001ffffffffffffffff");

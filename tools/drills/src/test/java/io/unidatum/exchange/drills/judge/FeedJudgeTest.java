@@ -27,7 +27,7 @@ class FeedJudgeTest {
     }
 
     @Test
-    void shouldFindNothingWhereAllAreToldAll() {
+    void shouldPassWhenAllSubscribersReceiveAllUpdates() {
         for (final FollowedBook book : List.of(first, second)) {
             snapshot(book, 5);
             update(book, 5, 7);
@@ -84,7 +84,7 @@ class FeedJudgeTest {
     }
 
     @Test
-    void shouldFindWhatWasMissedAndWhatWasToldTwice() {
+    void shouldFindMissedAndDuplicatedUpdates() {
         snapshot(first, 5);
         update(first, 6, 7);
         snapshot(second, 5);

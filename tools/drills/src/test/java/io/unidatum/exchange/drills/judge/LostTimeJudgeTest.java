@@ -26,7 +26,7 @@ class LostTimeJudgeTest {
     }
 
     @Test
-    void shouldFindAllThatIsKeptOrNamed() {
+    void shouldPassWhenEveryWriteIsKeptOrListedAsLost() {
         // The cancel's response also lists the trade from before the backup.
         run.spoilTradeId(4, 1);
 
@@ -37,7 +37,7 @@ class LostTimeJudgeTest {
     }
 
     @Test
-    void shouldNotBlameTheListForWhatPostgresNeverHad() {
+    void shouldNotBlameTheListForWritesThatPostgresNeverHad() {
         assertThat(judge(backup.lastSequence(), "")).isEqualTo(new LostTimeJudge.Result(2, 0, 2));
         assertThat(verdict.isClean()).isTrue();
     }

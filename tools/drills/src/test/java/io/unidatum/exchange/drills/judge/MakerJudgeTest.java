@@ -49,7 +49,7 @@ class MakerJudgeTest {
     }
 
     @Test
-    void shouldFindAnOrderThatTheMakerTakesForOpen() {
+    void shouldFindAnOrderThatTheMakerWronglyConsidersOpen() {
         views.set(2, new View(8, Map.of(BID, new Quote(TAG, 3)), 2));
 
         assertViolation("journal View[sequence=8, orders={}, position=2]");
@@ -75,7 +75,7 @@ class MakerJudgeTest {
     }
 
     @Test
-    void shouldFindADoubledFill() {
+    void shouldFindADuplicatedFill() {
         fills.add(fills.get(0));
 
         assertViolation("delivered twice");

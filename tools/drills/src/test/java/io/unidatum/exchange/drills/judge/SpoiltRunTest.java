@@ -69,14 +69,14 @@ class SpoiltRunTest {
     }
 
     @Test
-    void shouldFindADoubledTrade() {
+    void shouldFindADuplicatedTrade() {
         run.repeatTrade();
         assertThat(run.kinds()).contains(DOUBLED);
         assertThat(run.isLinearizable()).isFalse();
     }
 
     @Test
-    void shouldFindARequestThatWasCarriedOutTwice() {
+    void shouldFindARequestThatWasExecutedTwice() {
         run.placeAgain(1);
         assertThat(run.kinds()).contains(DOUBLED);
     }
@@ -157,7 +157,7 @@ class SpoiltRunTest {
     }
 
     @Test
-    void shouldFindAReadOfWhatWasAskedForLater() {
+    void shouldFindAReadOfALaterRequest() {
         run.copyAnswer(7, 63, 65);
         assertThat(run.kinds()).contains(FUTURE_READ);
         assertThat(run.isLinearizable()).isFalse();
@@ -184,7 +184,7 @@ class SpoiltRunTest {
     }
 
     @Test
-    void shouldFindARefusalWithoutGround() {
+    void shouldFindAnUnjustifiedRefusal() {
         run.place(110, 120, 1001, "buy", 3, 0);
         run.refusedCancel(130, 140, 1001, 3);
         run.place(170, 180, 1002, "sell", 1, 3);
@@ -193,7 +193,7 @@ class SpoiltRunTest {
     }
 
     @Test
-    void shouldAcceptARefusalWhoseGroundCameWhileItWasGiven() {
+    void shouldAcceptARefusalWhoseCauseAroseDuringTheRequest() {
         run.refusedCancel(65, 82, 1001, 1);
         assertThat(run.kinds()).isEmpty();
         assertThat(run.isLinearizable()).isTrue();

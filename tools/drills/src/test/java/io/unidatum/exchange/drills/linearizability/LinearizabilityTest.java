@@ -52,7 +52,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void shouldAllowWhatOverlaps() {
+    void shouldAllowOverlappingOperationsInEitherOrder() {
         assertThat(check(List.of(write(1, 0, 10), write(2, 5, 20), read(1, 15, 30))))
                 .isTrue();
         assertThat(check(List.of(write(1, 0, 10), write(2, 11, 20), read(1, 21, 30))))
@@ -68,14 +68,14 @@ class LinearizabilityTest {
     }
 
     @Test
-    void shouldKeepWhatIsDemandedBesideTime() {
+    void shouldHonourExplicitOrderingConstraints() {
         final Entry<Op> late = new Entry<>(new Op(true, 0, 0), 0, 50, true, new int[] {0});
         assertThat(check(List.of(write(1, 10, 60), late))).isFalse();
         assertThat(check(List.of(write(1, 10, 60), read(0, 0, 50)))).isTrue();
     }
 
     @Test
-    void shouldSayWhenItGivesUp() {
+    void shouldBeUndecidedAtTheStepLimit() {
         final List<Entry<Op>> entries = new ArrayList<>();
         for (int i = 0; i < 24; i++) {
             entries.add(write(i, 0, 100));
@@ -86,7 +86,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void shouldTellHowFarItCame() {
+    void shouldReportTheLongestValidPrefix() {
         final SearchResult finding = Linearizability.check(
                 new Register(),
                 List.of(write(1, 0, 10), read(1, 11, 20), read(5, 21, 30), write(2, 31, 40)),

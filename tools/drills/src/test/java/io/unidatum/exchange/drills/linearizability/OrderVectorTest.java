@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderVectorTest {
     @Test
-    void shouldKeepWhatItWasGivenAndLeaveOlderCopiesAlone() {
+    void shouldStoreValuesAndLeaveOlderCopiesUnchanged() {
         final Random random = new Random(1);
         final Map<Integer, OrderFacts> model = new HashMap<>();
         OrderVector vector = OrderVector.ofCapacity(1000);
@@ -29,7 +29,7 @@ class OrderVectorTest {
     }
 
     @Test
-    void shouldBeEqualHoweverItCameAbout() {
+    void shouldBeEqualWhateverTheOrderOfUpdates() {
         final OrderVector empty = OrderVector.ofCapacity(300);
         final OrderVector one = empty.with(7, facts(1)).with(290, facts(2)).with(7, facts(3));
         final OrderVector other = empty.with(290, facts(2)).with(7, facts(3));

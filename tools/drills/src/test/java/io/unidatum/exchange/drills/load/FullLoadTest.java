@@ -11,13 +11,13 @@ class FullLoadTest {
     private final FullLoad load = new FullLoad(LoadSettings.of("t", 20, 1_000, 7), counts);
 
     @Test
-    void shouldSayNothingWhereNobodyLooked() {
+    void shouldDescribeNothingWithoutSamples() {
         assertThat(load.describe()).isEmpty();
         assertThat(load.lowest()).isZero();
     }
 
     @Test
-    void shouldSayThatFaultsStruckUnderFullLoad() {
+    void shouldReportThatFaultsStruckUnderFullLoad() {
         load.note(new Pace(1_001, false));
         load.note(new Pace(962, true));
 
@@ -25,7 +25,7 @@ class FullLoadTest {
     }
 
     @Test
-    void shouldSayWhyTheLoadFellShort() {
+    void shouldReportWhyTheLoadFellShort() {
         load.note(new Pace(1_001, false));
         load.note(new Pace(697, true));
 
@@ -36,7 +36,7 @@ class FullLoadTest {
     }
 
     @Test
-    void shouldNotWaitForEverForALoadThatTheMachineDoesNotCarry() {
+    void shouldNotWaitForeverForALoadThatTheMachineDoesNotCarry() {
         counts.sent();
 
         load.await(Duration.ZERO);

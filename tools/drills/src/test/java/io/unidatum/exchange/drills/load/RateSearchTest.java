@@ -41,7 +41,7 @@ class RateSearchTest {
     }
 
     @Test
-    void shouldNotTakeAnUnknownProcessorLoadForHeadroom() {
+    void shouldNotMistakeAnUnknownProcessorLoadForHeadroom() {
         final Choice choice = RateSearch.choose(rate -> new Sample(rate, -1));
 
         assertThat(choice.rate()).isEqualTo(50);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RestLineTest {
     @Test
-    void shouldTellWhatIsCertainFromWhatIsNot() {
+    void shouldDistinguishCertainOutcomesFromDoubtfulOnes() {
         assertThat(result(
                         201,
                         "{\"order_id\":\"17\",\"status\":\"new\",\"filled_quantity\":\"0\","

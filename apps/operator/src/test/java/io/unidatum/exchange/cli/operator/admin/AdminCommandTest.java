@@ -246,7 +246,7 @@ class AdminCommandTest {
     }
 
     @Test
-    void shouldLookAfterTheJournalsConsumers() {
+    void shouldAdministerTheJournalsConsumers() {
         assertThat(admin(0, "consumer", "archive", "--register", "--reason", "copies"))
                 .startsWith("Consumer archive is registered (sequence ");
         assertThat(admin(1, "consumer", "archive", "--register")).contains("ALREADY_EXISTS");

@@ -165,7 +165,7 @@ class PromoteCommandTest {
     @Test
     @Order(8)
     @Slow
-    void shouldNotTakeTheUnknownLagOfAnOlderFolderForNone() throws IOException {
+    void shouldNotMistakeTheUnknownLagOfAnOlderFolderForNone() throws IOException {
         for (final int member : MEMBERS) {
             sites.stop(member);
             try (RandomAccessFile marker = marker(member)) {
@@ -210,7 +210,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(11)
-    void shouldNotBelieveThatASiteIsOffWhileItRenewsItsLease() throws Exception {
+    void shouldNotAssumeThatASiteIsOffWhileItRenewsItsLease() throws Exception {
         lease.close();
         sites.first.abort(0);
         MEMBERS.forEach(member -> sites.awaitFact(member, "following", false));

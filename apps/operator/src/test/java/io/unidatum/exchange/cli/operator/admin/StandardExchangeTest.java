@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class StandardExchangeTest {
     @Test
-    void shouldHaveStepsWhoseProductIsAWholeNumberOfQuoteUnits() {
+    void shouldMakeTickTimesLotAWholeNumberOfQuoteUnits() {
         for (final InstrumentDefinition terms : StandardExchange.instruments()) {
             assertThat(BigInteger.valueOf(terms.tickSize())
                             .multiply(BigInteger.valueOf(terms.lotSize()))

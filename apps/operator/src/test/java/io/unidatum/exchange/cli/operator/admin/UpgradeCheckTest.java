@@ -78,7 +78,7 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void shouldNotTakeSilenceForAStoppedProcess() throws IOException {
+    void shouldNotMistakeASilentProcessForAStoppedOne() throws IOException {
         final ServerSocket hung = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         servers.add(hung);
         final String endpoint = "127.0.0.1:" + hung.getLocalPort();

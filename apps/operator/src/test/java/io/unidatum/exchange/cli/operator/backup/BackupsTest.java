@@ -19,7 +19,7 @@ class BackupsTest {
     private static final Duration INTERVAL = Duration.ofMillis(20);
 
     @Test
-    void shouldTryAgainAfterAFailureAndTellOfIt() throws Exception {
+    void shouldReportAFailureAndRetry() throws Exception {
         final AtomicInteger tries = new AtomicInteger();
         final Backups.BackupTask task = onComplete -> {
             switch (tries.incrementAndGet()) {
@@ -40,7 +40,7 @@ class BackupsTest {
     }
 
     @Test
-    void shouldTellTheAgeOfTheNewestGoodOneWhileNoneCanBeTaken() throws Exception {
+    void shouldReportTheAgeOfTheNewestGoodBackupWhileBackupsFail() throws Exception {
         final Backups.BackupTask task = onComplete -> {
             throw new IOException("no room");
         };

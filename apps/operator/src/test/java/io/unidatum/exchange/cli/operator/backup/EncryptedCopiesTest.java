@@ -55,7 +55,7 @@ class EncryptedCopiesTest {
     }
 
     @Test
-    void shouldSayThatThePasswordIsWrong() throws Exception {
+    void shouldReportAWrongPassword() throws Exception {
         restic("init");
         Files.writeString(password, "another");
 
@@ -63,7 +63,7 @@ class EncryptedCopiesTest {
     }
 
     @Test
-    void shouldNotBeginAnewWhereTheCopiesHaveVanished() throws Exception {
+    void shouldNotCreateANewRepositoryWhenEarlierCopiesAreMissing() throws Exception {
         add(1, "first");
         final Path elsewhere = Files.move(repository, folder.resolve("not-mounted"));
 

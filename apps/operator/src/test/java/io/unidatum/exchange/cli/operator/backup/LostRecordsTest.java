@@ -32,7 +32,7 @@ class LostRecordsTest {
     }
 
     @Test
-    void shouldNotSayThatNothingIsLostIfTheLedgerIsBehind() throws SQLException {
+    void shouldNotReportZeroLossesIfTheLedgerIsBehind() throws SQLException {
         final StringWriter text = new StringWriter();
 
         final long lost = new LostRecords(source, new PrintWriter(text)).print(RESTORED_SEQUENCE);

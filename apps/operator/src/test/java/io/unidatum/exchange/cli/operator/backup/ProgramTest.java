@@ -13,7 +13,7 @@ class ProgramTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
-    void shouldSayWhatAProgramSaidWhenItFails() {
+    void shouldIncludeTheOutputOfAProgramThatFails() {
         assertThatThrownBy(() -> run(TIMEOUT, "echo reading; echo $WHY >&2; exit 3"))
                 .isInstanceOf(IOException.class)
                 .hasMessage("sh failed: reading the disk is full");
@@ -25,7 +25,7 @@ class ProgramTest {
     }
 
     @Test
-    void shouldAcceptOneThatEndsWell() {
+    void shouldAcceptExitCodeZero() {
         assertThatCode(() -> run(TIMEOUT, "exit 0")).doesNotThrowAnyException();
     }
 

@@ -20,7 +20,7 @@ class SecretsCommandTest {
     private Path folder;
 
     @Test
-    void shouldGiveEachProcessWhatItNeedsAndNothingElse() throws IOException {
+    void shouldGiveEachProcessOnlyTheSecretsThatItNeeds() throws IOException {
         secrets(Map.of()).make();
 
         assertThat(folder.resolve("gateway").toFile().list())
@@ -112,7 +112,7 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldGiveANewPasswordToAllWhoShareIt() throws IOException {
+    void shouldDistributeANewPasswordToEveryProcessThatSharesIt() throws IOException {
         secrets(Map.of()).make();
         final Path password = folder.resolve("postgres/postgres-owner.password");
         final String old = Files.readString(password);
@@ -126,7 +126,7 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldLeaveWhatIsThere() throws IOException {
+    void shouldKeepExistingSecrets() throws IOException {
         secrets(Map.of()).make();
         final String seed = Files.readString(folder.resolve("ledger/custody.seed"));
 
@@ -135,7 +135,7 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldTakeAPasswordThatIsGivenAndFindItWeak() {
+    void shouldUseAGivenPasswordButReportItAsWeak() {
         final DeploymentSecrets secrets = secrets(Map.of("POSTGRES_PASSWORD", "changeme"));
         secrets.make();
 
@@ -156,7 +156,7 @@ class SecretsCommandTest {
                 "aaaaaaaaaaaaaaaaaaaaaaaa",
                 "abababab01010101abababab"
             })
-    void shouldFindWeakWhatIsLongButGuessed(final String password) {
+    void shouldReportALongButGuessablePasswordAsWeak(final String password) {
         secrets(Map.of()).make();
 
         assertThat(secrets(Map.of("REDIS_PASSWORD", password)).problems())
@@ -166,7 +166,7 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldTakeALongPasswordThatHasAKnownWordInIt() {
+    void shouldAcceptALongPasswordThatContainsAKnownWord() {
         secrets(Map.of("REDIS_PASSWORD", "redis-Vq7rTz0pLw93hYxKd2")).make();
 
         assertThat(secrets(Map.of()).problems()).isEmpty();
@@ -216,7 +216,7 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldNameWhatIsMissing() {
+    void shouldNameMissingSecrets() {
         assertThat(secrets(Map.of()).problems()).contains("ledger/custody.seed is missing");
     }
 

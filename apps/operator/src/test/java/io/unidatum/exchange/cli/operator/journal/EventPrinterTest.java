@@ -65,7 +65,7 @@ class EventPrinterTest {
     }
 
     @Test
-    void shouldSayOnceWhereEachCommandEnds() throws IOException {
+    void shouldMarkTheEndOfEachCommandOnce() throws IOException {
         printTwoFrames(true);
 
         assertThat(lines())
@@ -82,7 +82,7 @@ class EventPrinterTest {
     }
 
     @Test
-    void shouldLeaveOutWhatIsNewerThanTheEvent() throws IOException {
+    void shouldOmitFieldsThatAreNewerThanTheEvent() throws IOException {
         new TradeEncoder().wrap(buffer, 0).tradeId(3).quantity(5);
         try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(1, 1, TradeDecoder.TEMPLATE_ID, buffer, 0, TradeDecoder.BLOCK_LENGTH, 0);
@@ -92,7 +92,7 @@ class EventPrinterTest {
     }
 
     @Test
-    void shouldNotTakeAnIdForTheIdOfAField() throws IOException {
+    void shouldNotConfuseAnIdWithTheIdOfAField() throws IOException {
         new ApiKeyChangedEncoder().wrap(buffer, 0).apiKeyId(42).generation(2);
         try (EventPrinter printer = new EventPrinter(out, true)) {
             printer.onEvent(

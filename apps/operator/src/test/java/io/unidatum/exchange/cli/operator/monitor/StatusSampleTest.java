@@ -24,13 +24,13 @@ class StatusSampleTest {
             """);
 
     @Test
-    void shouldSayHowFastACounterRises() {
+    void shouldComputeTheRateOfACounter() {
         assertThat(now.rate(earlier, "exchange_node_orders_total")).isEqualTo(100);
         assertThat(now.rate(earlier, "no_such_counter")).isNaN();
     }
 
     @Test
-    void shouldTellTheLatencyOfOrdersSinceTheEarlierLook() {
+    void shouldComputeOrderLatencySinceThePreviousSample() {
         assertThat(now.latency(earlier, 0.5)).isEqualTo(0.01);
         assertThat(now.latency(earlier, 0.99)).isEqualTo(0.1);
         assertThat(now.latency(now, 0.5)).isNaN();

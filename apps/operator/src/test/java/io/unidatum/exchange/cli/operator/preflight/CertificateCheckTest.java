@@ -43,7 +43,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void shouldAskForANewOneInTimeAndAfterwards() {
+    void shouldWarnBeforeAndAfterExpiry() {
         check(Instant.now().plus(Duration.ofDays(DAYS - 10)), "one", "one");
         assertThat(printed.toString()).startsWith("BEWARE").contains("renew it");
 
@@ -59,7 +59,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void shouldNameAFileThatIsNoCertificate() throws IOException {
+    void shouldNameAFileThatIsNotACertificate() throws IOException {
         Files.writeString(folder.resolve("empty.pem"), "\n");
         Files.writeString(folder.resolve("empty.key"), "\n");
 

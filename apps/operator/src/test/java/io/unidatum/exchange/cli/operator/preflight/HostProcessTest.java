@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class HostProcessTest {
     @Test
-    void shouldTakeNamesAsPeopleTypeThem() {
+    void shouldAcceptCommonSpellingsOfProcessNames() {
         assertThat(HostProcess.of(List.of("node", " Market_Data ", "exchange@ledger", "exchange@gateway.service")))
                 .containsExactly(HostProcess.NODE, HostProcess.GATEWAY, HostProcess.MARKET_DATA, HostProcess.LEDGER);
     }
 
     @Test
-    void shouldListTheProcessesWhenANameIsNone() {
+    void shouldListTheProcessesWhenANameIsUnknown() {
         assertThatThrownBy(() -> HostProcess.of(List.of("nodes")))
                 .isInstanceOf(UserError.class)
                 .hasMessage("'nodes' is none of the processes node, gateway, market-data, ledger, accounts, vault, "

@@ -33,7 +33,7 @@ class SecretsCheckTest {
     }
 
     @Test
-    void shouldSayHowToHideASecretThatOthersCanRead() throws IOException {
+    void shouldExplainHowToProtectASecretThatOthersCanRead() throws IOException {
         final Path file = Files.writeString(folder.resolve("postgres.password"), "secret of the database");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
@@ -44,7 +44,7 @@ class SecretsCheckTest {
     }
 
     @Test
-    void shouldNameWhatDoesNotBelongOnThisHost() throws IOException {
+    void shouldNameSecretsThatDoNotBelongOnThisHost() throws IOException {
         Ed25519Key.generate().save(folder.resolve("operator.key"));
         Ed25519Key.generate().save(folder.resolve("gateway.key"));
 

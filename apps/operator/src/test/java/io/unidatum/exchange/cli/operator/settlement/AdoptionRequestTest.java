@@ -34,7 +34,7 @@ class AdoptionRequestTest {
     }
 
     @Test
-    void shouldHaveItCarriedOutAndTellWhatWasFound() throws Exception {
+    void shouldSubmitTheRequestAndReportTheFindings() throws Exception {
         final AdoptionRequest order = new AdoptionRequest(database(ledger));
         assertThat(order.isStopped()).isFalse();
         final CompletableFuture<String> given = CompletableFuture.supplyAsync(() -> {
@@ -78,7 +78,7 @@ class AdoptionRequestTest {
     }
 
     @Test
-    void shouldKnowFromTheOldBooksWhoseAWithdrawalWas() throws Exception {
+    void shouldFindAWithdrawalsAccountInThePreviousLedger() throws Exception {
         final LostPayment lost = new LostPayment("dd", 8, ADDRESS, 200_000_000, 1_000);
         final PreviousLedger none = new PreviousLedger(database("exchange_before_restore"));
         assertThat(none.accountOf(lost)).isEmpty();
@@ -95,7 +95,7 @@ class AdoptionRequestTest {
     }
 
     @Test
-    void shouldNumberPeopleOnFromTheLastPersonAndNotFromASubAccount() throws SQLException {
+    void shouldResumeAccountNumbersFromTheLastUserAndIgnoreSubAccounts() throws SQLException {
         execute("CREATE SCHEMA people; CREATE SEQUENCE people.account_number START 1000000000");
         execute("INSERT INTO accounts SELECT id, 1, 0, 0, 0, 1, now(), now()"
                 + " FROM unnest('{1000000007, 2000000000}'::bigint[])" + " AS id");

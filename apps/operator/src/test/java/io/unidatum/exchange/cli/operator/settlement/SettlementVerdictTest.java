@@ -37,7 +37,7 @@ class SettlementVerdictTest {
     }
 
     @Test
-    void shouldRefuteWhatWasTamperedWith() {
+    void shouldRefuteATamperedProof() {
         final String other = "0".repeat(64);
         assertThat(verdict(proof("8", ROOT, LEAF, 1L, PATH), "confirmed", ROOT)).isEqualTo(1);
         assertThat(verdict(proof("7", other, LEAF, 1L, PATH), "confirmed", other))
@@ -52,7 +52,7 @@ class SettlementVerdictTest {
     }
 
     @Test
-    void shouldRefuteAChainThatSaysOtherwise() {
+    void shouldRefuteAProofThatTheChainContradicts() {
         assertThat(verdict(proof("7", ROOT, LEAF, 1L, PATH), "confirmed", "0".repeat(64)))
                 .isEqualTo(1);
         assertThat(SettlementVerdict.of(
@@ -63,7 +63,7 @@ class SettlementVerdictTest {
     }
 
     @Test
-    void shouldSayWhenTheNodeDoesNotAnswer() {
+    void shouldReportAnUnreachableNode() {
         assertThat(SettlementVerdict.of(
                                 proof("7", ROOT, LEAF, 1L, PATH),
                                 path -> new Health.Response(0, JsonNodeFactory.instance.objectNode()))

@@ -78,7 +78,7 @@ class StatePageTest {
     }
 
     @Test
-    void shouldReturnOnlyWhatWasRequested() {
+    void shouldReturnOnlyTheRequestedData() {
         start(1, EncodingVersions.LAST);
 
         forEachPage(StateQuery.REFERENCE_DATA, page -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class GatewayFindingsTest {
     @Test
-    void shouldNameWhatIsNotUpAndWhy() throws IOException {
+    void shouldNameEachUnhealthyComponentAndTheReason() throws IOException {
         final String body = """
                 {"status": "degraded", "components": {
                   "cluster": {"status": "DEGRADED", "members": [

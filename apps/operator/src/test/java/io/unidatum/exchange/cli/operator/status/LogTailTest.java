@@ -13,7 +13,7 @@ class LogTailTest {
     private Path folder;
 
     @Test
-    void shouldShowTheLastLinesAndThenWhatIsAdded() throws Exception {
+    void shouldShowTheLastLinesAndThenFollow() throws Exception {
         final Path log = Files.writeString(folder.resolve("gateway.log"), "one\ntwo\nthree\nfo");
         final LogTail tail = new LogTail(log, "gateway | ");
 

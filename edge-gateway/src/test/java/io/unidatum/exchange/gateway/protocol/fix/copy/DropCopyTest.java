@@ -47,7 +47,7 @@ class DropCopyTest {
     }
 
     @Test
-    void shouldTellOfEachAccountWhoseKeyIsProvenFromWhereTheSessionStands() throws Exception {
+    void shouldReportEachAuthenticatedAccountFromTheSessionsPosition() throws Exception {
         final RecordedClient client = logOn(logon("8", "signed by 8"));
 
         assertThat(executions.accounts).containsExactlyInAnyOrder(1001L, 1002L);
@@ -64,7 +64,7 @@ class DropCopyTest {
     }
 
     @Test
-    void shouldTellOfFundsIfAsked() throws Exception {
+    void shouldReportFundingEventsOnRequest() throws Exception {
         final Message logon = new Message();
         logon.setBoolean(Tags.FUNDING_EVENTS, true);
         final RecordedClient client = logOn(logon);

@@ -93,7 +93,7 @@ class MarketDataServiceTest {
     }
 
     @Test
-    void shouldTellEachTradeOnceAlsoToWhoReadsSlowly() throws Exception {
+    void shouldSendEachTradeOnceEvenToASlowReader() throws Exception {
         feed(List.of(snapshot(), trade(1)));
         ask(request("trades", '1', 0, "2", "DEC/USD"));
         feed(List.of(trade(2), trade(3)));
@@ -109,7 +109,7 @@ class MarketDataServiceTest {
     }
 
     @Test
-    void shouldNotTellOldTradesThatTheDatabaseKnowsAsNewOnes() throws Exception {
+    void shouldNotSendStoredTradesAsNewOnes() throws Exception {
         feed(List.of(snapshot()));
         ask(request("trades", '1', 0, "2", "DEC/USD"));
         hub.addPastTrades(DEC_USD, List.of(trade(2), trade(1)));
@@ -129,7 +129,7 @@ class MarketDataServiceTest {
     }
 
     @Test
-    void shouldAnswerOnceWithoutASubscriptionAndNothingBehindAnEnd() throws Exception {
+    void shouldSendOneSnapshotOnRequestAndNothingAfterUnsubscribing() throws Exception {
         change(new Random(1));
         feed(List.of(snapshot(), trade(1)));
         ask(request("once", '0', 0, "012", "DECUSD"));
@@ -150,7 +150,7 @@ class MarketDataServiceTest {
     }
 
     @Test
-    void shouldSayWhyARequestIsRejected() throws Exception {
+    void shouldExplainARejectedRequest() throws Exception {
         feed(List.of(snapshot()));
         assertThat(rejected(request("x", '1', 0, "01", "NOTHING"))).startsWith("0|Symbol (55)");
         assertThat(rejected(request("x", '1', 5_001, "01", "DECUSD"))).startsWith("5|MarketDepth (264)");

@@ -14,7 +14,7 @@ class StandardMessagesTest {
     /** The codes mean: price off tick, rate limited, in doubt, unknown order, and closed order. */
     @ParameterizedTest
     @CsvSource({"-1013, 0", "-1015, 0", "-1007, 0", "-2013, 8", "-2011, 8"})
-    void shouldNotCallAnOrderRejectedThatStaysOpen(final int errorCode, final char status) throws FieldNotFound {
+    void shouldNotReportAnOrderAsRejectedThatStaysOpen(final int errorCode, final char status) throws FieldNotFound {
         final Message reject = new Message();
         reject.getHeader().setString(MsgType.FIELD, MsgType.ORDER_CANCEL_REJECT);
         reject.setInt(Tags.ERROR_CODE, errorCode);

@@ -23,7 +23,7 @@ class ChangesTest {
 
     @ParameterizedTest
     @CsvSource({"91, 3, 95", "90, 2, 95", "90, 3, 96"})
-    void shouldNotTakeAResizedExitForTheAcknowledgementOfAReplacement(
+    void shouldNotMistakeAResizedExitForTheAcknowledgementOfAReplacement(
             final long price, final long quantity, final long stopPrice) {
         final Changes changes = new Changes();
         final Changes.Change replacement = new Changes.Change(

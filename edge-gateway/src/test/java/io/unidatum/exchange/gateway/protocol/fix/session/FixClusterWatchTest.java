@@ -15,7 +15,7 @@ class FixClusterWatchTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1750", "2, 3750", "30, 5000"})
-    void shouldTellOfSilenceOnceAndOfItsEnd(final int heartbeatS, final long limitMs) {
+    void shouldAnnounceTheLossAndReturnOfTheClusterOnce(final int heartbeatS, final long limitMs) {
         final FixClusterWatch watch = new FixClusterWatch(contact, heartbeatS, 0);
         silenceNs = MILLISECONDS.toNanos(limitMs);
         assertThat(watch.poll(0)).isNull();
@@ -29,7 +29,7 @@ class FixClusterWatchTest {
     }
 
     @Test
-    void shouldTellOfAJournalThatStaysOutOfReach() {
+    void shouldAnnounceAJournalThatStaysUnreachable() {
         final FixClusterWatch watch = new FixClusterWatch(contact, 30, 0);
         isBehind = true;
 

@@ -30,7 +30,7 @@ class MessageFramesTest {
     }
 
     @Test
-    void shouldLeaveOutWhatIsGarbled() {
+    void shouldSkipGarbledMessages() {
         assertThat(take("noise" + ONE)).isTrue();
         assertThat(take("8=FIX.4.4|9=4|35=0|10=163|" + OTHER)).isTrue();
         assertThat(take("8=FIX.4.4|9=x|35=0|10=163|" + ONE)).isTrue();
@@ -38,7 +38,7 @@ class MessageFramesTest {
     }
 
     @Test
-    void shouldGiveUpOnWhatIsNotFix() {
+    void shouldGiveUpOnInputThatIsNotFix() {
         assertThat(take("GET / HTTP/1.1\r\n".repeat(2_000))).isFalse();
         assertThat(messages).isEmpty();
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OpenRequestsTest {
     @Test
-    void shouldAskAgainFromTheFirstOpenOneAndPassOverWhatIsSettled() {
+    void shouldRequestAgainFromTheFirstOpenRequestAndSkipSettledOnes() {
         final OpenRequests before = new OpenRequests("", 5);
         before.markPending(5);
         before.markPending(6);
@@ -25,7 +25,7 @@ class OpenRequestsTest {
     }
 
     @Test
-    void shouldForgetWhatTheClientDoesNotSendAgain() {
+    void shouldForgetRequestsThatTheClientDoesNotResend() {
         final OpenRequests requests = new OpenRequests("5,7", 9);
         requests.markPending(5);
         requests.caughtUp();
@@ -35,7 +35,7 @@ class OpenRequestsTest {
     }
 
     @Test
-    void shouldBeginAnewAfterAReset() {
+    void shouldStartOverAfterAReset() {
         final OpenRequests requests = new OpenRequests("5,7", 9);
         requests.reset();
         assertThat(requests.first()).isEqualTo(1);

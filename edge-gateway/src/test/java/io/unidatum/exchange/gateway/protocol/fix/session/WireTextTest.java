@@ -9,7 +9,7 @@ import quickfix.field.Text;
 
 class WireTextTest {
     @Test
-    void shouldKeepLengthAndChecksumRightWhateverATextHas() throws Exception {
+    void shouldKeepLengthAndChecksumCorrectForAnyText() throws Exception {
         final Message message = new Message("8=FIX.4.4\u00019=5\u000135=5\u000110=000\u0001", false);
         message.setString(Text.FIELD, "f\u00fcr 5 \u20ac\u2026 \ud83d\ude00");
         final String sent = new String(WireText.bytes(message.toString()), StandardCharsets.ISO_8859_1);

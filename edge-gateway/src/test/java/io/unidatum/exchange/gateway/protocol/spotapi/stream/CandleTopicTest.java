@@ -24,7 +24,7 @@ class CandleTopicTest {
     private long nowSecond = 5;
 
     @Test
-    void shouldTellTheEndOfEachCandleHoweverLateTheHistoryAnswers() {
+    void shouldSendTheCloseOfEachCandleHoweverLateTheHistoryResponds() {
         final List<String> told = new ArrayList<>();
         final Markets markets = new Markets(null, Runnable::run);
         final Core core = new Core(null, null, null, null, null, history(), null, markets, null, null, null);

@@ -54,7 +54,7 @@ class FirmTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoSubAccount() {
+    void shouldRefuseInvalidSubAccounts() {
         market.assertRejected(RejectReason.ALREADY_EXISTS, create(MAKER, "desk"));
         market.assertRejected(RejectReason.INVALID_NAME, create(MAKER, ""));
         market.assertRejected(RejectReason.MASTER_ACCOUNT_ONLY, create(desk, "deeper"));
@@ -67,7 +67,7 @@ class FirmTest {
     }
 
     @Test
-    void shouldMoveOnlyWhatIsAvailableAndOnlyWithinTheFirm() {
+    void shouldTransferOnlyAvailableFundsAndOnlyWithinTheFirm() {
         exchange.limit(desk, SELL, "4", "100");
         market.take();
 

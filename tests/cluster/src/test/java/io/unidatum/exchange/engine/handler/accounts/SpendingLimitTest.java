@@ -41,7 +41,7 @@ class SpendingLimitTest {
     }
 
     @Test
-    void shouldCountOpenOrdersAndGiveBackWhatIsCancelled() {
+    void shouldCountOpenOrdersAndReleaseCancelledOnes() {
         final long order = buy("5").orderId();
         refused(buy("0.01"));
         accept(exchange.limit(TAKER, BUY, "1000", "100"));
@@ -99,7 +99,7 @@ class SpendingLimitTest {
     }
 
     @Test
-    void shouldKeepWhatIsSpentWhenTheSecretIsRolledOrTheLimitChanged() {
+    void shouldKeepTheSpentAmountWhenTheSecretIsRolledOrTheLimitChanged() {
         market.sell("5", "100");
         accept(buy("5"));
         accept(exchange.operate(TAKER, c -> c.setApiKey(KEY, 2, true)));
@@ -112,7 +112,7 @@ class SpendingLimitTest {
     }
 
     @Test
-    void shouldGoOnFromASnapshotAsWithoutOne() {
+    void shouldContinueFromASnapshotAsWithoutOne() {
         market.sell("1", "100");
         final long order = buy("5").orderId();
         final ExchangeStateMachine restored = new ExchangeStateMachine((b, o, l, s, n, h, p) -> {});

@@ -46,7 +46,7 @@ class WithdrawalTest {
 
     /** Follows the example in docs/traders/withdrawals.md. */
     @Test
-    void shouldHoldPayAndGiveWhatIsLeftOfTheFeeToTheHouse() {
+    void shouldHoldPayAndCreditTheRestOfTheFeeToTheHouse() {
         rules("0.1", "1", "50", true);
         final Response response = request(1001, "20");
         accept(response);
@@ -68,7 +68,7 @@ class WithdrawalTest {
 
     /** Follows the example in docs/traders/withdrawals.md. */
     @Test
-    void shouldReleaseWhatFailedAndTakeItOutOfTheDay() {
+    void shouldReleaseAFailedWithdrawalAndRemoveItFromTheDailyTotal() {
         accept(request(1001, "50"));
         assertThat(request(1001, "1").reason()).isEqualTo(RejectReason.WITHDRAWAL_LIMIT);
         exchange.journal.take();
@@ -131,7 +131,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldRejectRulesThatMakeNoSense() {
+    void shouldRejectInvalidRules() {
         operate(RejectReason.UNKNOWN_ASSET, c -> c.setWithdrawalRules(9, -1, 0, 0, true, "why"));
         operate(RejectReason.INVALID_LIMIT, c -> c.setWithdrawalRules(DEC, -1, 0, 0, true, "\u0001"));
         operate(RejectReason.INVALID_LIMIT, c -> c.setWithdrawalRules(DEC, 0, -1, 0, true, "why"));
@@ -140,7 +140,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldEndOnlyWhatIsOpenAsItCanEnd() {
+    void shouldEndOnlyAnOpenWithdrawalAndOnlyWithValidTerms() {
         accept(request(1001, "20"));
         assertThat(end(1001, 2, WithdrawalState.FAILED, "0", 0).reason()).isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
         assertThat(end(1002, 1, WithdrawalState.FAILED, "0", 0).reason()).isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
@@ -178,7 +178,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldHaveAtMostSixteenOpenAnAccount() {
+    void shouldAllowAtMostSixteenOpenPerAccount() {
         for (int i = 0; i < 16; i++) {
             accept(request(1001, "1"));
         }
@@ -189,7 +189,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldHaveAtMost65536OpenInAll() {
+    void shouldAllowAtMost65536OpenInTotal() {
         final int accounts = 65_536 / 16;
         for (long account = 2000; account <= 2000 + accounts; account++) {
             accept(exchange.operate(account, c -> c.createAccount(0)));
@@ -246,7 +246,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldStandInSnapshots() {
+    void shouldBeRestoredFromSnapshots() {
         accept(request(1001, "20"));
         accept(request(1002, "30"));
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0.05", 1));
@@ -269,7 +269,7 @@ class WithdrawalTest {
     }
 
     @Test
-    void shouldTakeTheEndFromAdapterAndOperatorAlone() {
+    void shouldBeEndedOnlyByTheAdapterOrAnOperator() {
         accept(request(1001, "20"));
         final byte[] end = exchange.commands.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "");
         new EndWithdrawalEncoder()

@@ -150,7 +150,7 @@ class AdministrationTest {
     }
 
     @Test
-    void shouldCreditADepositOnceForEver() {
+    void shouldCreditADepositOnceForever() {
         accept(exchange.operate(1001, c -> c.createAccount(0)));
         accept(exchange.adapt(1001, c -> c.deposit(DEC, d("5"), 1)));
         exchange.now += 3600 * EngineFixture.SECOND;
@@ -212,7 +212,7 @@ class AdministrationTest {
     }
 
     @Test
-    void shouldKeepWhenAKeyExpiresAndWhereItIsGoodFromEncodingVersion5On() {
+    void shouldKeepAKeysExpiryAndAddressesFromEncodingVersion5On() {
         exchange.fund(1001, "1", "1");
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         rejected(RejectReason.UNSUPPORTED, 1001, c -> c.setApiKey(5, 1, 99, "10.0.0.1"));

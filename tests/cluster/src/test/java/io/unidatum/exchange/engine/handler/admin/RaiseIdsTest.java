@@ -23,7 +23,7 @@ class RaiseIdsTest {
     }
 
     @Test
-    void shouldNumberOnAboveWhatWasGivenBefore() {
+    void shouldContinueAboveTheRaisedIds() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
         accept(exchange.operate(c -> c.raiseIds(500, 70, 9)));
         // Values below the current counters are ignored.
@@ -47,7 +47,7 @@ class RaiseIdsTest {
     }
 
     @Test
-    void shouldUseUpNoNumbersByASlip() {
+    void shouldRejectOutOfRangeIdsWithoutEffect() {
         accept(exchange.operate(c -> c.setEncodingVersion(4)));
 
         assertThat(exchange.operate(c -> c.raiseIds(Long.MAX_VALUE, 0, 0)).reason())

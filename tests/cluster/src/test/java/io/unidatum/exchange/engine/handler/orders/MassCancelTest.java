@@ -130,7 +130,7 @@ class MassCancelTest {
     }
 
     @Test
-    void shouldBlockAnAccountAndCancelAllThatItHas() {
+    void shouldBlockAnAccountAndCancelAllItsOrders() {
         accept(exchange.trade(ALICE, c -> c.killSwitch("enough")));
         assertThat(EventTexts.take(exchange))
                 .containsExactly(

@@ -56,7 +56,7 @@ class MassQuoteTest {
     }
 
     @Test
-    void shouldReplaceWhatItDoesNotKeepAndKeepThePlaceOfWhatDoesNotGrow() {
+    void shouldReplaceChangedQuotesAndKeepThePriorityOfThoseThatDoNotGrow() {
         quote(bid("99", "1"), ask("101", "2"), bid("98", "3"), bid("97", "4"), ask("102", "5"));
         exchange.limit(BOB, BUY, "1", "98");
         exchange.journal.take();
@@ -148,7 +148,7 @@ class MassQuoteTest {
     }
 
     @Test
-    void shouldRefuseLevelsThatMakeNoSense() {
+    void shouldRefuseInvalidLevels() {
         refused(RejectReason.INVALID_QUOTE, quote(bid("99", "1"), ask("101", "1"), bid("99", "2")));
         refused(RejectReason.INVALID_QUOTE, quote(bid("99", "1"), ask("99", "1")));
         refused(RejectReason.INVALID_QUOTE, quote(ask("98", "1"), bid("99", "1")));
@@ -169,7 +169,7 @@ class MassQuoteTest {
     }
 
     @Test
-    void shouldCheckFundsOfTheWholeLessWhatItReplaces() {
+    void shouldCheckFundsNetOfTheReplacedQuotes() {
         // Of the 10,000 USD, this holds 9,919.80: 99 x 100 plus the 0.2 % fee.
         accept(quote(bid("99", "100")));
         refused(RejectReason.INSUFFICIENT_BALANCE, quote(bid("98", "101.9"), bid("97", "0.1")));
@@ -211,7 +211,7 @@ class MassQuoteTest {
     }
 
     @Test
-    void shouldBeTakenAsTheInstrumentsStatusTakesNewOrders() {
+    void shouldFollowTheInstrumentsStatusAsNewOrdersDo() {
         accept(exchange.limit(BOB, SELL, "1", "100"));
         status(InstrumentStatus.HALTED);
         refused(RejectReason.INSTRUMENT_HALTED, quote(bid("99", "1")));

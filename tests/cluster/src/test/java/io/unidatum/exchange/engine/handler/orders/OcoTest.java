@@ -39,7 +39,7 @@ class OcoTest {
     }
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
@@ -224,7 +224,7 @@ class OcoTest {
     }
 
     @Test
-    void shouldRefuseWhatMakesNoSense() {
+    void shouldRefuseInvalidPairs() {
         market.assertRejected(RejectReason.INVALID_OCO, send(MAKER, OcoMessage.of(SELL, "2", "95", "95")));
         market.assertRejected(RejectReason.INVALID_OCO, send(TAKER, OcoMessage.of(BUY, "2", "105", "95")));
         market.assertRejected(

@@ -126,7 +126,7 @@ class OrderListTest {
     }
 
     @Test
-    void shouldKeepExitsForWhatHasFilledAndNoOthers() {
+    void shouldKeepExitsOnlyForTheFilledQuantity() {
         accept(bracket());
         accept(exchange.cancel(TRADER, 3));
         assertThat(market.take()).endsWith("cancelled 3 5 USER", "cancelled 4 5 OTO", "cancelled 5 5 OTO");
@@ -155,7 +155,7 @@ class OrderListTest {
     }
 
     @Test
-    void shouldKeepWhatAnEntryBuysUntilItIsFilledWhole() {
+    void shouldHoldAnEntrysProceedsUntilItIsCompletelyFilled() {
         accept(list(ListType.OTO, limit(BUY, "5", "99"), limit(SELL, "4", "110")));
         market.sell("3", "99");
         assertThat(open(4)).containsExactly("PENDING 4");
@@ -193,7 +193,7 @@ class OrderListTest {
     }
 
     @Test
-    void shouldRefuseWhatDoesNotGoTogether() {
+    void shouldRefuseIncompatibleOrders() {
         market.assertRejected(
                 RejectReason.INVALID_EXIT, list(ListType.BRACKET, limit(BUY, "1", "99"), limit(SELL, "0", "99")));
         market.assertRejected(

@@ -30,12 +30,12 @@ class QuoteAmountTest {
     private final MarketFixture market = new MarketFixture();
 
     @AfterEach
-    void shouldHoldWhatOrdersNeed() {
+    void shouldKeepTheInvariants() {
         Invariants.check(market.exchange.machine.state(), "at the end");
     }
 
     @Test
-    void shouldBuyWhatTheAmountPaysForFeesIncluded() {
+    void shouldBuyAsMuchAsTheAmountCoversFeesIncluded() {
         market.sell("1", "100"); // order 1
         market.sell("5", "101"); // order 2
         market.take();
@@ -54,7 +54,7 @@ class QuoteAmountTest {
     }
 
     @Test
-    void shouldSayItsAmountAndHoldExactlyThat() {
+    void shouldReportAndHoldExactlyItsAmount() {
         market.sell("1", "100"); // order 1
         market.take();
         send(TAKER, forAmount("250"));
@@ -88,7 +88,7 @@ class QuoteAmountTest {
     }
 
     @Test
-    void shouldRefuseAnAmountThatMakesNoSense() {
+    void shouldRefuseAnInvalidAmount() {
         final RejectReason invalid = RejectReason.INVALID_QUOTE_AMOUNT;
         market.assertRejected(RejectReason.NO_LIQUIDITY, send(TAKER, forAmount("100")));
         market.sell("1", "100");

@@ -48,7 +48,7 @@ class RejectTest {
     }
 
     @Test
-    void shouldRejectWhatAnOrderNames() {
+    void shouldRejectInvalidAccountsAndInstruments() {
         rejected(RejectReason.RESERVED_ACCOUNT, 1, c -> limit(c, DEC_USD, "100", "1"));
         rejected(RejectReason.RESERVED_ACCOUNT, 0, c -> limit(c, DEC_USD, "100", "1"));
         rejected(RejectReason.UNKNOWN_ACCOUNT, 1003, c -> limit(c, DEC_USD, "100", "1"));
@@ -119,7 +119,7 @@ class RejectTest {
     }
 
     @Test
-    void shouldRejectWhatTheBalanceDoesNotCover() {
+    void shouldRejectAnOrderThatTheBalanceDoesNotCover() {
         // Bob has 9,599.20 USD available. At a price of 100 plus the 0.2 % fee, 95 DEC would cost 9,519 USD, but 96 DEC
         // cost 9,619.20 USD.
         rejected(RejectReason.INSUFFICIENT_BALANCE, BOB, c -> limit(c, DEC_USD, "100", "96"));
@@ -173,7 +173,7 @@ class RejectTest {
     }
 
     @Test
-    void shouldRejectWhatIsNotTheAccountsOpenOrder() {
+    void shouldRejectAnIdThatIsNotAnOpenOrderOfTheAccount() {
         rejected(RejectReason.UNKNOWN_ORDER, BOB, c -> c.cancel(order, ""));
         rejected(RejectReason.UNKNOWN_ORDER, ALICE, c -> c.cancel(999, ""));
         rejected(RejectReason.UNKNOWN_ORDER, ALICE, c -> c.cancel(0, ""));
@@ -198,7 +198,7 @@ class RejectTest {
     }
 
     @Test
-    void shouldRejectWhatWouldOverflowTheBooksSide() {
+    void shouldRejectAnOrderThatWouldOverflowTheBooksSide() {
         accept(exchange.adapt(ALICE, c -> c.deposit(BTC, Long.MAX_VALUE / 2, 900)));
         accept(exchange.trade(ALICE, c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, 1, d("60000000000"), "")));
         rejected(

@@ -59,7 +59,7 @@ class ReplaceOrderTest {
     }
 
     @Test
-    void shouldCountWhatAnExitHeldForTheUnfilledPartOfItsEntry() {
+    void shouldCountAnExitsHoldForTheUnfilledPartOfItsEntry() {
         final long entry = bracket(limit(SELL, "8", "101"), limit(BUY, "0", "90"));
         market.buy("1", "101");
         market.take();
@@ -70,7 +70,7 @@ class ReplaceOrderTest {
     }
 
     @Test
-    void shouldNotSpendWhatAPersistentStopKeeps() {
+    void shouldNotSpendTheHoldOfAPersistentStop() {
         market.sell("5", "100");
         final OrderMessage stop = stop(SELL, "0", "95").flags(OrderFlag.PERSISTENT);
         final long entry = place(c -> c.list(
