@@ -69,7 +69,8 @@ final class OrderFeed {
     }
 
     /** Sends deferred changes and any due heartbeat or snapshot. Nothing is published before the first call. */
-    void doWork(final long nowNs, final List<PublishedMarket> markets, final long journalSequence, final long journalTime) {
+    void doWork(
+            final long nowNs, final List<PublishedMarket> markets, final long journalSequence, final long journalTime) {
         if (!hasReceivers) {
             snapshotDueNs = nowNs;
             heartbeatDueNs = nowNs;

@@ -45,7 +45,8 @@ final class RedisImager {
     }
 
     /** Copies what has changed since the last image, and the next slice of the markets that have to be rewritten. */
-    RedisImage image(final PublishedMarkets markets, final boolean beginsRewrite, final JournalPoint point, final long time) {
+    RedisImage image(
+            final PublishedMarkets markets, final boolean beginsRewrite, final JournalPoint point, final long time) {
         if (beginsRewrite) {
             rewritten.clear();
         }

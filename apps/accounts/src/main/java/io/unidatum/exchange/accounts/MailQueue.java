@@ -68,7 +68,8 @@ final class MailQueue implements AutoCloseable {
             return text;
         }
         if (context.mailServer().isEmpty()) {
-            throw new RequestRefusal(503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
+            throw new RequestRefusal(
+                    503, "NO_MAIL", "this exchange cannot send e-mail: its operator has to set MAIL_SERVER");
         }
         final int inserted = Sql.change(
                 connection,

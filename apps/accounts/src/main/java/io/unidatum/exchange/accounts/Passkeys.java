@@ -89,7 +89,8 @@ final class Passkeys {
     /** Verifies and stores a new passkey. Returns the e-mail text in development mode, otherwise null. */
     String add(final Person person, final String label, final JsonNode registration) {
         if (list(person).size() >= MAX_PASSKEYS) {
-            throw new RequestRefusal(409, "TOO_MANY_PASSKEYS", "you have " + MAX_PASSKEYS + " passkeys: remove one first");
+            throw new RequestRefusal(
+                    409, "TOO_MANY_PASSKEYS", "you have " + MAX_PASSKEYS + " passkeys: remove one first");
         }
         final RegistrationData data = read(() -> manager.parseRegistrationResponseJSON(registration.toString()));
         try {
@@ -219,7 +220,8 @@ final class Passkeys {
         try {
             return parser.get();
         } catch (final RuntimeException ex) {
-            throw new RequestRefusal(401, "WRONG_PASSKEY", "the passkey's response is incomplete or malformed: try again");
+            throw new RequestRefusal(
+                    401, "WRONG_PASSKEY", "the passkey's response is incomplete or malformed: try again");
         }
     }
 

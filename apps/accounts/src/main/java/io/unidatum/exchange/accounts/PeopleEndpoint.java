@@ -54,7 +54,8 @@ final class PeopleEndpoint implements HttpHandler {
             return AccountsResponse.of(new RequestRefusal(400, "MALFORMED_REQUEST", "the request cannot be read"));
         } catch (final IOException | RuntimeException ex) {
             LOGGER.error("event=people_request_failed", ex);
-            return AccountsResponse.of(new RequestRefusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
+            return AccountsResponse.of(
+                    new RequestRefusal(500, "INTERNAL", "an internal error occurred: tell the operator"));
         }
     }
 

@@ -90,7 +90,8 @@ record ProfileHandlers(
         final String label = request.label();
         final long account = firms.requireOwned(person, request.number("account"));
         if (account != person.account() && request.flag("withdraw")) {
-            throw RequestRefusal.invalid("withdraw", "a sub-account cannot withdraw: transfer to the master account first");
+            throw RequestRefusal.invalid(
+                    "withdraw", "a sub-account cannot withdraw: transfer to the master account first");
         }
         final UserKeys.KeyRequest keyRequest = new UserKeys.KeyRequest(
                 account,

@@ -190,6 +190,7 @@ final class SecondFactors {
     }
 
     private static RequestRefusal wrongCode() {
-        return new RequestRefusal(401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
+        return new RequestRefusal(
+                401, "WRONG_CODE", "this code is wrong or has already been used: wait for the next one");
     }
 }

@@ -25,13 +25,15 @@ final class SpendingLimits {
             return List.of();
         }
         if (!given.isArray() || given.size() > SpendingLimit.MAX_PER_KEY) {
-            throw RequestRefusal.invalid(FIELD, FIELD + " must be a list of at most " + SpendingLimit.MAX_PER_KEY + " limits");
+            throw RequestRefusal.invalid(
+                    FIELD, FIELD + " must be a list of at most " + SpendingLimit.MAX_PER_KEY + " limits");
         }
         final Map<String, SpendingLimit> limits = new LinkedHashMap<>();
         for (final JsonNode each : given) {
             final SpendingLimit limit = read(each);
             if (limits.put(limit.asset(), limit) != null) {
-                throw RequestRefusal.invalid(FIELD, limit.asset() + " has two spending limits: give one for each asset");
+                throw RequestRefusal.invalid(
+                        FIELD, limit.asset() + " has two spending limits: give one for each asset");
             }
         }
         return List.copyOf(limits.values());
@@ -41,7 +43,8 @@ final class SpendingLimits {
         // Reject fractional JSON numbers: they were parsed as doubles and may have lost precision.
         if (!limit.properties().stream().allMatch(field -> NAMES.contains(field.getKey()))
                 || limit.path("amount").isFloatingPointNumber()) {
-            throw RequestRefusal.invalid(FIELD, "a spending limit has the strings asset, amount and period, and nothing else");
+            throw RequestRefusal.invalid(
+                    FIELD, "a spending limit has the strings asset, amount and period, and nothing else");
         }
         try {
             return SpendingLimit.parse(

@@ -92,7 +92,8 @@ record VerificationLinks(AccountsContext context, PeopleDatabase database, Attem
         final Link link =
                 database.find(FIND_VALID, row -> new Link(row.getString(1), row.getLong(2)), Tokens.hash(token));
         if (link == null) {
-            throw new RequestRefusal(410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
+            throw new RequestRefusal(
+                    410, "LINK_EXPIRED", "this link has been used or has expired: ask for another one");
         }
         return link;
     }

@@ -92,6 +92,7 @@ record WithdrawalConfirmations(PeopleDatabase database, People people, FactorChe
     }
 
     private static RequestRefusal busy() {
-        return new RequestRefusal(503, "OVERLOADED", "this request is still being checked: send it again with the same key");
+        return new RequestRefusal(
+                503, "OVERLOADED", "this request is still being checked: send it again with the same key");
     }
 }

@@ -91,8 +91,8 @@ final class EvmSigner implements Signer {
     private long nonce(final PaymentRequest request) throws SigningRefusal {
         final long next = file.nextNonce(settings.name(), request.wallet);
         if (next > 0 && request.nonce > next + MAX_SKIPPED) {
-            throw new SigningRefusal("the node says that wallet " + wallet(request.wallet) + " is at nonce " + request.nonce
-                    + ", but the vault at " + next);
+            throw new SigningRefusal("the node says that wallet " + wallet(request.wallet) + " is at nonce "
+                    + request.nonce + ", but the vault at " + next);
         }
         return Math.max(request.nonce, next);
     }

@@ -62,7 +62,8 @@ final class HourlyLimits {
     }
 
     /** Refuses the outputs of a new payment if they exceed what is left of an asset's limit. */
-    void allow(final NetworkSettings network, final NetworkAsset asset, final List<Output> outputs) throws SigningRefusal {
+    void allow(final NetworkSettings network, final NetworkAsset asset, final List<Output> outputs)
+            throws SigningRefusal {
         final BigDecimal limit = asset.hourlyLimit();
         if (limit == null) {
             return;

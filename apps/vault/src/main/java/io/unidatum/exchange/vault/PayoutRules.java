@@ -54,8 +54,9 @@ record PayoutRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> jou
         final Payment.Withdrawal withdrawal = open(id).withdrawal();
         final Optional<Payment> payment = file.find(withdrawal);
         if (payment.isEmpty() && !file.knows(withdrawal)) {
-            throw new SigningRefusal("withdrawal " + id + " is older than the vault's file, which cannot tell whether it was"
-                    + " paid: find out, and end it by hand");
+            throw new SigningRefusal(
+                    "withdrawal " + id + " is older than the vault's file, which cannot tell whether it was"
+                            + " paid: find out, and end it by hand");
         }
         return payment;
     }

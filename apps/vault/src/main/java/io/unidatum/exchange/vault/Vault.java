@@ -198,7 +198,8 @@ final class Vault {
     private Signer signer(final PaymentRequest request) throws SigningRefusal {
         final Signer signer = signers.get(request.network);
         if (signer == null) {
-            throw new SigningRefusal("the vault's NETWORKS_FILE has no network " + request.network + " with a payout_key");
+            throw new SigningRefusal(
+                    "the vault's NETWORKS_FILE has no network " + request.network + " with a payout_key");
         }
         return signer;
     }

@@ -106,7 +106,8 @@ final class VaultEndpoint implements HttpHandler {
         }
     }
 
-    private void signStatement(final HttpExchange exchange, final SigningRequest request) throws SigningRefusal, IOException {
+    private void signStatement(final HttpExchange exchange, final SigningRequest request)
+            throws SigningRefusal, IOException {
         if (request == null || request.statement() == null || request.holders() == null) {
             throw new IllegalArgumentException("the body needs statement and holders");
         }

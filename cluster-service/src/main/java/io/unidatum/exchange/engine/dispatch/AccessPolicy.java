@@ -41,8 +41,7 @@ public final class AccessPolicy {
         final Role role = state.principals.roleOf(principal);
         command.role(role);
         if (command.templateId() == GenesisDecoder.TEMPLATE_ID) {
-            final boolean itsOwnKey =
-                    !principal.equals(Bytes32.ZERO) && principal.equals(router.genesisKey(command));
+            final boolean itsOwnKey = !principal.equals(Bytes32.ZERO) && principal.equals(router.genesisKey(command));
             return itsOwnKey && (!state.initialised || role == Role.OPERATOR)
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORISED;

@@ -27,7 +27,8 @@ public final class MarketEvents {
     }
 
     /** Writes a status change. {@code until} is the end of a timed status, or {@link Deadlines#NEVER}. */
-    public void statusChanged(final Instrument instrument, final long until, final FixedText reason, final boolean byCommand) {
+    public void statusChanged(
+            final Instrument instrument, final long until, final FixedText reason, final boolean byCommand) {
         final int offset = until == Deadlines.NEVER
                 ? framer.next(STATUS_LENGTH_0)
                 : framer.next(InstrumentStatusChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1);
@@ -67,7 +68,8 @@ public final class MarketEvents {
     }
 
     /** Writes an auction's result, given in ticks and lots. Its trades follow as separate events. */
-    public void uncrossed(final Instrument instrument, final long ticks, final long volumeLots, final long surplusLots) {
+    public void uncrossed(
+            final Instrument instrument, final long ticks, final long volumeLots, final long surplusLots) {
         uncrossed
                 .wrapAndApplyHeader(
                         framer.buffer(),

@@ -24,7 +24,8 @@ public final class BulkCancellation {
 
     private int expiredInRun;
 
-    public BulkCancellation(final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
+    public BulkCancellation(
+            final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
         this.state = state;
         this.purges = state.purges;
         this.execution = execution;

@@ -15,7 +15,8 @@ public final class DisconnectWatch {
     private final ProtectionEvents events;
     private final MassCancellation cancellation;
 
-    public DisconnectWatch(final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
+    public DisconnectWatch(
+            final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;

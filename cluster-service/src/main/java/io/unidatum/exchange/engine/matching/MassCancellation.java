@@ -34,7 +34,8 @@ public final class MassCancellation {
     }
 
     /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
-    public void cancel(final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
+    public void cancel(
+            final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
         count = 0;
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {

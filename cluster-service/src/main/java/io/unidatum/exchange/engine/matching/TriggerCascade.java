@@ -97,7 +97,9 @@ public final class TriggerCascade {
     private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
-            if (instrument.status == InstrumentStatus.AUCTION && state.showsTriggeredOrdersInAuctions() && !instrument.isPurging()) {
+            if (instrument.status == InstrumentStatus.AUCTION
+                    && state.showsTriggeredOrdersInAuctions()
+                    && !instrument.isPurging()) {
                 execution.entrants().show(instrument, outcome);
             }
             EngineOrder order = instrument.triggers.next(instrument.book);

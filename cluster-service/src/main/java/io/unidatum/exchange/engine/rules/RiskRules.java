@@ -62,7 +62,8 @@ public final class RiskRules {
         state.openQuantities.keep(account, hasLimits(account) || hasLimits(account.master));
     }
 
-    public RejectReason checkOrder(final Account account, final Instrument instrument, final long lots, final long notional) {
+    public RejectReason checkOrder(
+            final Account account, final Instrument instrument, final long lots, final long notional) {
         final long quantity = instrument.quantity(lots);
         final RejectReason reason = checkOrder(limits(account, instrument), quantity, notional);
         return reason == RejectReason.NONE && account.isSubAccount()

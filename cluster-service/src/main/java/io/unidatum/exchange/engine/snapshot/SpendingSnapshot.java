@@ -66,7 +66,8 @@ final class SpendingSnapshot {
         final ApiKeys.ApiKey key = state.apiKeys.get(limit.apiKeyId());
         final Asset asset = state.assets.get(limit.assetId());
         SnapshotReader.check(key != null && asset != null, "a spending limit refers to an unknown key or asset");
-        final KeySpendingLimit spendingLimit = state.spendingLimits.create(state.accounts.get(key.account()), key.id(), asset);
+        final KeySpendingLimit spendingLimit =
+                state.spendingLimits.create(state.accounts.get(key.account()), key.id(), asset);
         spendingLimit.amount = limit.amount();
         spendingLimit.period = limit.period();
         spendingLimit.spent = limit.spent();

@@ -38,7 +38,8 @@ public final class KeySpendingLimit {
 
     private final SpendingLimitRegistry registry;
 
-    KeySpendingLimit(final SpendingLimitRegistry registry, final long apiKeyId, final Account account, final Asset asset) {
+    KeySpendingLimit(
+            final SpendingLimitRegistry registry, final long apiKeyId, final Account account, final Asset asset) {
         this.registry = registry;
         this.apiKeyId = apiKeyId;
         this.account = account;

@@ -21,7 +21,9 @@ public final class SelfTrades {
      * a field that was not set.
      */
     public static boolean isKnown(final short code, final ExchangeState state) {
-        return code == 0 ? state.allowsUnsetPrevention() : SelfTradePrevention.get(code) != SelfTradePrevention.SBE_UNKNOWN;
+        return code == 0
+                ? state.allowsUnsetPrevention()
+                : SelfTradePrevention.get(code) != SelfTradePrevention.SBE_UNKNOWN;
     }
 
     /** Decodes a command's {@linkplain #isKnown known} code. Returns NULL_VAL if the sender chose no mode. */

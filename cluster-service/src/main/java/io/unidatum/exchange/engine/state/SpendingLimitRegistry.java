@@ -14,8 +14,9 @@ public final class SpendingLimitRegistry {
         void changed(KeySpendingLimit limit);
     }
 
-    private static final Comparator<KeySpendingLimit> BY_KEY_AND_ASSET =
-            Comparator.<KeySpendingLimit>comparingLong(limit -> limit.apiKeyId).thenComparingInt(limit -> limit.asset.id);
+    private static final Comparator<KeySpendingLimit> BY_KEY_AND_ASSET = Comparator.<KeySpendingLimit>comparingLong(
+                    limit -> limit.apiKeyId)
+            .thenComparingInt(limit -> limit.asset.id);
     private static final KeySpendingLimit[] NONE = {};
 
     private final Long2ObjectHashMap<KeySpendingLimit[]> byKey = new Long2ObjectHashMap<>();

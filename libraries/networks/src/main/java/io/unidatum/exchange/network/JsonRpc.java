@@ -163,7 +163,8 @@ public final class JsonRpc {
                 // A Bitcoin node without an index cannot look up a transaction that is in a block.
                 return;
             }
-            final RpcReply<JsonNode> found = nextBatch(TREE, List.of(lookup), null).get(0);
+            final RpcReply<JsonNode> found =
+                    nextBatch(TREE, List.of(lookup), null).get(0);
             if (!found.succeeded() || found.result().isEmpty()) {
                 // A slow rejection was not repeated. If the node answers the lookup, it objects to this transaction.
                 final boolean isWorking = found.succeeded() || found.failure().isDefinite();

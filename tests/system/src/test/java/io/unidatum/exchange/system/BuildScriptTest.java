@@ -136,8 +136,9 @@ class BuildScriptTest {
         final Path pidFile = write("target/maven.pid", "");
         final Process build = start("runnable");
         await().until(() -> Files.readString(pidFile).endsWith("\n"));
-        final ProcessHandle maven =
-                ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip())).orElseThrow();
+        final ProcessHandle maven = ProcessHandle.of(
+                        Long.parseLong(Files.readString(pidFile).strip()))
+                .orElseThrow();
 
         build.destroy();
 
@@ -160,7 +161,8 @@ class BuildScriptTest {
     }
 
     private Process start(final String kind) throws IOException {
-        final ProcessBuilder builder = new ProcessBuilder(root.resolve(SCRIPTS + "build").toString(), kind)
+        final ProcessBuilder builder = new ProcessBuilder(
+                        root.resolve(SCRIPTS + "build").toString(), kind)
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("target/output").toFile());
         builder.environment().put("BUILD_REPORT_S", "1");

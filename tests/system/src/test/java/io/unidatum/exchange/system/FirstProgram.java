@@ -27,7 +27,8 @@ record FirstProgram(String source, String command, String output) {
     }
 
     /** Follows the page's instructions in a folder that links to the module. */
-    void shouldPrintTheDocumentedOutput(final Path folder, final String module) throws IOException, InterruptedException {
+    void shouldPrintTheDocumentedOutput(final Path folder, final String module)
+            throws IOException, InterruptedException {
         Files.createSymbolicLink(
                 folder.resolve(module), Path.of("../..").resolve(module).toRealPath());
         Files.writeString(folder.resolve(command.replaceFirst(".* ", "")), source);

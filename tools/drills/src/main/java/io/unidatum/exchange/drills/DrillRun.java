@@ -88,7 +88,8 @@ final class DrillRun {
         }
     }
 
-    private boolean play(final Play play, final long seed, final Path folder, final DrillConsole console) throws Exception {
+    private boolean play(final Play play, final long seed, final Path folder, final DrillConsole console)
+            throws Exception {
         try (RunningExchange exchange = new RunningExchange(
                 launcher == null ? DrillSettings.launcher() : launcher, folder.resolve("data"), settings)) {
             running = exchange;

@@ -71,7 +71,8 @@ public final class DrillSession implements AutoCloseable {
     private boolean judgesCustody;
 
     /** Starts the load on the exchange. */
-    DrillSession(final RunningExchange exchange, final LoadSettings settings, final Path folder, final DrillConsole console)
+    DrillSession(
+            final RunningExchange exchange, final LoadSettings settings, final Path folder, final DrillConsole console)
             throws IOException {
         this.exchange = exchange;
         this.folder = folder;

@@ -66,7 +66,10 @@ final class PagingDrill {
     }
 
     private static boolean judge(
-            final RunningExchange exchange, final CandleWitness witness, final TradePager pager, final DrillConsole console)
+            final RunningExchange exchange,
+            final CandleWitness witness,
+            final TradePager pager,
+            final DrillConsole console)
             throws IOException, SQLException {
         final long instrument =
                 new LedgerQueries(exchange).number("SELECT instrument_id FROM instruments WHERE symbol = 'DEC/USD'");

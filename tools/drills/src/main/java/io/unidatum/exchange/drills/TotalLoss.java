@@ -43,7 +43,8 @@ final class TotalLoss {
     private long stored;
     private String list;
 
-    TotalLoss(final RunningExchange exchange, final DrillBackups backups, final Path folder, final DrillConsole console) {
+    TotalLoss(
+            final RunningExchange exchange, final DrillBackups backups, final Path folder, final DrillConsole console) {
         this.backups = backups;
         this.exchange = exchange;
         this.folder = folder;

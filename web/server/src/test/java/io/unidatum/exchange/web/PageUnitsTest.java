@@ -27,7 +27,8 @@ class PageUnitsTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void shouldPassTheJavaScriptUnitTests(final Path file, @TempDir final Path folder) throws IOException, InterruptedException {
+    void shouldPassTheJavaScriptUnitTests(final Path file, @TempDir final Path folder)
+            throws IOException, InterruptedException {
         final Path output = folder.resolve("output");
         final ProcessBuilder builder = new ProcessBuilder(
                         Tool.NODE.path().toString(), "--test-reporter=tap", file.toString())

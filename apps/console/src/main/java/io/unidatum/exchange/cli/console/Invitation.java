@@ -53,7 +53,8 @@ record Invitation(String name, Set<Role> roles, long made) {
 
     /** Returns the error for an invalid, used or expired invitation. */
     static RequestRefusal invalid() {
-        return new RequestRefusal(401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
+        return new RequestRefusal(
+                401, "INVITATION_OVER", "this invitation has been used or has expired: ask for another one");
     }
 
     /** Derives the TOTP secret from the token. It is deterministic, so it need not be stored before acceptance. */

@@ -71,7 +71,8 @@ final class LoginService {
             final byte[] secret = Invitation.secretOf(token, key);
             Passwords.check(password == null ? "" : password, invitation.name() + "@");
             if (!consumeTotp(invitation.name(), secret, code)) {
-                throw new RequestRefusal(401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
+                throw new RequestRefusal(
+                        401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
             }
             person = new ConsoleUser(
                     invitation.name(),
@@ -109,7 +110,8 @@ final class LoginService {
         attempts.values().removeIf(old -> old.until < now);
         final Attempts before = attempts.getOrDefault(bucketOf(name), new Attempts(0, now + LIMIT_WINDOW.toMillis()));
         if (before.number >= MAX_ATTEMPTS) {
-            throw new RequestRefusal(429, "TOO_MANY_ATTEMPTS", "too many attempts: wait 15 minutes, or ask for an invitation");
+            throw new RequestRefusal(
+                    429, "TOO_MANY_ATTEMPTS", "too many attempts: wait 15 minutes, or ask for an invitation");
         }
         attempts.put(bucketOf(name), new Attempts(before.number + 1, before.until));
     }

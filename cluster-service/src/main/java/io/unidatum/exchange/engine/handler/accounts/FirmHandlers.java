@@ -51,7 +51,8 @@ public final class FirmHandlers {
         }
         final FixedText name =
                 new FixedText().read(naming.buffer(), naming.offset() + SetSubAccountDecoder.nameEncodingOffset());
-        if (name.isEmpty() || !(state.allowsNamesInAnyScript() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
+        if (name.isEmpty()
+                || !(state.allowsNamesInAnyScript() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
             return RejectReason.INVALID_NAME;
         }
         if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {

@@ -21,7 +21,8 @@ public final class KillSwitchHandler implements CommandHandler {
     private final AccountEvents events;
     private final MassCancellation cancellation;
 
-    public KillSwitchHandler(final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
+    public KillSwitchHandler(
+            final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;

@@ -74,6 +74,8 @@ public final class SetAccountLimitsHandler implements CommandHandler {
         if (master.blocked) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        return state.spendingLimits.isLimited(master, command.actor()) ? RejectReason.SPENDING_LIMIT : RejectReason.NONE;
+        return state.spendingLimits.isLimited(master, command.actor())
+                ? RejectReason.SPENDING_LIMIT
+                : RejectReason.NONE;
     }
 }

@@ -23,7 +23,8 @@ public final class SetApiKeyHandler implements CommandHandler {
     private final AccountEvents events;
     private final SetSpendingLimitHandler limits;
 
-    public SetApiKeyHandler(final ExchangeState state, final AccountEvents events, final SetSpendingLimitHandler limits) {
+    public SetApiKeyHandler(
+            final ExchangeState state, final AccountEvents events, final SetSpendingLimitHandler limits) {
         this.state = state;
         this.events = events;
         this.limits = limits;

@@ -56,7 +56,8 @@ public final class SetSpendingLimitHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final KeySpendingLimit present = state.spendingLimits.find(apiKeyId, asset);
-        if (decoder.amount() < 0 || present == null && state.spendingLimits.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
+        if (decoder.amount() < 0
+                || present == null && state.spendingLimits.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;
         }
         final RejectReason room = present == null
@@ -65,7 +66,8 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final KeySpendingLimit spendingLimit = present == null ? state.spendingLimits.create(account, apiKeyId, asset) : present;
+        final KeySpendingLimit spendingLimit =
+                present == null ? state.spendingLimits.create(account, apiKeyId, asset) : present;
         spendingLimit.set(decoder.amount(), period, command.now());
         events.limitChanged(account, apiKeyId, spendingLimit);
         return RejectReason.NONE;

@@ -22,7 +22,8 @@ public final class AcknowledgeJournalHandler implements CommandHandler {
     private final JournalFramer framer;
     private final RetentionEvents events;
 
-    public AcknowledgeJournalHandler(final ExchangeState state, final JournalFramer framer, final RetentionEvents events) {
+    public AcknowledgeJournalHandler(
+            final ExchangeState state, final JournalFramer framer, final RetentionEvents events) {
         this.retention = state.retention;
         this.framer = framer;
         this.events = events;

@@ -25,7 +25,8 @@ public final class RecordStateHashHandler implements CommandHandler {
     private final SnapshotWriter snapshotWriter;
     private final AdminEvents events;
 
-    public RecordStateHashHandler(final ExchangeState state, final SnapshotWriter snapshotWriter, final AdminEvents events) {
+    public RecordStateHashHandler(
+            final ExchangeState state, final SnapshotWriter snapshotWriter, final AdminEvents events) {
         this.state = state;
         this.snapshotWriter = snapshotWriter;
         this.events = events;

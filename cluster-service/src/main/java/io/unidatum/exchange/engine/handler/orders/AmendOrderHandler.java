@@ -229,8 +229,13 @@ public final class AmendOrderHandler implements CommandHandler {
                 keepsLimit ? order.spendingLimit : state.spendingLimits.of(account, command.actor(), order.heldAsset());
         // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
         // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
-        final boolean isUnbounded = spendingLimit != null && spendingLimit != order.spendingLimit && order.openEntry() != null;
-        if (isUnbounded || !KeySpendingLimit.covers(spendingLimit, spendingLimit == order.spendingLimit ? hold - holder.hold : hold, command.now())) {
+        final boolean isUnbounded =
+                spendingLimit != null && spendingLimit != order.spendingLimit && order.openEntry() != null;
+        if (isUnbounded
+                || !KeySpendingLimit.covers(
+                        spendingLimit,
+                        spendingLimit == order.spendingLimit ? hold - holder.hold : hold,
+                        command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
         account.hold(order.heldAsset(), hold - holder.hold);
@@ -240,7 +245,9 @@ public final class AmendOrderHandler implements CommandHandler {
         if (order.linked != null) {
             order.linked.chargeTo(spendingLimit);
         }
-        if (!inPlace && state.movesOrdersToLatestConnection() && state.connections.get(account, command.connectionId()) != null) {
+        if (!inPlace
+                && state.movesOrdersToLatestConnection()
+                && state.connections.get(account, command.connectionId()) != null) {
             takeOver(order, command.connectionId());
             if (order.linked != null) {
                 takeOver(order.linked, command.connectionId());

@@ -25,7 +25,8 @@ public final class MassCancelHandler implements CommandHandler {
     private final MassCancellation cancellation;
     private final BulkCancellation bulk;
 
-    public MassCancelHandler(final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
+    public MassCancelHandler(
+            final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
         this.state = state;
         this.cancellation = cancellation;
         this.bulk = bulk;

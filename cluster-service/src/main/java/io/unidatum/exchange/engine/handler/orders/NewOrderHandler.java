@@ -124,7 +124,8 @@ public final class NewOrderHandler implements CommandHandler {
 
     private RejectReason checkSpending(final EngineOrder order, final Command command) {
         final KeySpendingLimit spendingLimit = acceptance.spendingLimitOf(order, command);
-        return spendingLimit == null || order.hold - draft.replaced.released(spendingLimit) <= spendingLimit.remaining(command.now())
+        return spendingLimit == null
+                        || order.hold - draft.replaced.released(spendingLimit) <= spendingLimit.remaining(command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }

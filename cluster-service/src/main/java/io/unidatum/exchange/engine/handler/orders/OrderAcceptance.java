@@ -15,7 +15,8 @@ public final class OrderAcceptance {
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
 
-    public OrderAcceptance(final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
+    public OrderAcceptance(
+            final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
         this.state = state;
         this.events = events;
         this.specialEvents = specialEvents;

@@ -102,7 +102,8 @@ record OrderSteps(List<OrderStep> steps, long until) {
             throws SQLException {
         final List<OrderStep> found = new ArrayList<>();
         long complete = until;
-        final BoundQuery query = new BoundQuery(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
+        final BoundQuery query =
+                new BoundQuery(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
         for (int kind = 1; kind <= KINDS; kind++) {
             final long first = kind == ACCEPTED
                     ? from.firstOrder()

@@ -73,7 +73,8 @@ final class StoredOrders {
         }
         final Map<Long, OrderAsOf> orders = new HashMap<>();
         final Object[] ids = steps.stream().map(OrderStep::orderId).distinct().toArray();
-        final BoundQuery query = new BoundQuery(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
+        final BoundQuery query =
+                new BoundQuery(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
         for (int i = 0; i < SEQUENCES; i++) {
             query.with(after);
         }

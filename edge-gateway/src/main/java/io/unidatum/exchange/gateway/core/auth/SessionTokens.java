@@ -85,8 +85,7 @@ public final class SessionTokens {
         final Session session = require(text);
         if (!Long.toString(session.key().account()).equals(account)) {
             throw ApiError.forbidden(
-                    "OTHER_SESSION",
-                    "another user has logged in with this browser: nothing was done, reload the page");
+                    "OTHER_SESSION", "another user has logged in with this browser: nothing was done, reload the page");
         }
         // Request ids derive from the signature. A random one makes each request distinct.
         final byte[] signature = new byte[SIGNATURE_BYTES];

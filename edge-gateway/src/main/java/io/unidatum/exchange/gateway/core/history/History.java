@@ -97,7 +97,9 @@ public final class History implements AutoCloseable {
         return query(need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
             final Stored<List<OrderRecord>> found = Stored.read(
-                    connection, account, same -> orderRows.read(same, new BoundQuery(same, sql).with(orderId, account)));
+                    connection,
+                    account,
+                    same -> orderRows.read(same, new BoundQuery(same, sql).with(orderId, account)));
             if (found.value().isEmpty()) {
                 found.archived()
                         .requireNone(

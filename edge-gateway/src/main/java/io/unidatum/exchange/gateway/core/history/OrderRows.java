@@ -61,7 +61,8 @@ public final class OrderRows {
         }
         final String sql = ORDERS + " WHERE order_id = ANY (?) ORDER BY order_id"
                 + (filter.span().oldestFirst() ? "" : " DESC");
-        return read(connection, new BoundQuery(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
+        return read(
+                connection, new BoundQuery(connection, sql).with(connection.createArrayOf("bigint", ids.toArray())));
     }
 
     /** Reads rows of {@link #ORDERS}, and the fills of the orders. */

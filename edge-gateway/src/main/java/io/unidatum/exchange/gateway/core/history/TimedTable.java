@@ -63,6 +63,8 @@ enum TimedTable {
 
     private long firstSince(final Connection connection, final long timeNs, final long unknown) throws SQLException {
         final OffsetDateTime time = TimeBounds.time(timeNs);
-        return new BoundQuery(connection, firstSince).with(time, time, time, time).first(row -> row.getLong(1), unknown);
+        return new BoundQuery(connection, firstSince)
+                .with(time, time, time, time)
+                .first(row -> row.getLong(1), unknown);
     }
 }

@@ -15,7 +15,10 @@ public final class MarketJson {
     private MarketJson() {}
 
     static ObjectNode book(
-            final LiveMarket market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final ObjectNode json) {
+            final LiveMarket market,
+            final FeedMessage.Levels bids,
+            final FeedMessage.Levels asks,
+            final ObjectNode json) {
         json.put("symbol", market.symbol());
         json.set("bids", levels(bids));
         json.set("asks", levels(asks));
@@ -25,7 +28,10 @@ public final class MarketJson {
     }
 
     static String bookSnapshot(
-            final LiveMarket market, final FeedMessage.Levels bids, final FeedMessage.Levels asks, final long sequence) {
+            final LiveMarket market,
+            final FeedMessage.Levels bids,
+            final FeedMessage.Levels asks,
+            final long sequence) {
         final ObjectNode json =
                 message(Channel.ORDERBOOK, true).put("sequence", sequence).put("checksum", BookChecksum.of(bids, asks));
         return Json.text(book(market, bids, asks, json));
@@ -96,7 +102,8 @@ public final class MarketJson {
         return trades(market, trades, message(Channel.TRADES, snapshot));
     }
 
-    static String tradesAfterGap(final LiveMarket market, final List<FeedMessage.Trade> trades, final long missingAfter) {
+    static String tradesAfterGap(
+            final LiveMarket market, final List<FeedMessage.Trade> trades, final long missingAfter) {
         return trades(market, trades, message(Channel.TRADES, false).put("missing_after", missingAfter));
     }
 

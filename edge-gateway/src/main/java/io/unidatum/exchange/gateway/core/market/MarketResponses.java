@@ -45,7 +45,8 @@ public final class MarketResponses {
 
     /** Renders the tickers of several markets, omitting those without data. */
     public ArrayNode tickers(final List<Instrument> instruments) {
-        return known(instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
+        return known(
+                instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
     }
 
     /** Renders the best bid and ask of several markets, omitting those without data. */

@@ -153,7 +153,9 @@ public final class AccountCommands {
 
     /** Renames a sub-account, or creates one if the id is 0. The receipt has its id. */
     public CompletableFuture<Receipt> subAccount(final CommandOrigin origin, final long subAccount, final String name) {
-        return send(EncodedCommand.subAccount(change(origin.account(), origin), subAccount, name), RejectTable::ofManagement);
+        return send(
+                EncodedCommand.subAccount(change(origin.account(), origin), subAccount, name),
+                RejectTable::ofManagement);
     }
 
     /**
@@ -177,7 +179,9 @@ public final class AccountCommands {
     /** Transfers funds within the origin's firm. Later reads of either account on this gateway reflect the transfer. */
     public CompletableFuture<Receipt> transfer(
             final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
-        return send(EncodedCommand.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer), RejectTable::ofFirm)
+        return send(
+                        EncodedCommand.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer),
+                        RejectTable::ofFirm)
                 .thenApply(receipt -> {
                     readModel.expect(transfer.from(), receipt.sequence());
                     readModel.expect(transfer.to(), receipt.sequence());
@@ -188,7 +192,8 @@ public final class AccountCommands {
     /** Reports the state of a logical connection to the cluster. */
     public CompletableFuture<Receipt> connection(
             final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
-        return send(EncodedCommand.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
+        return send(
+                EncodedCommand.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
     }
 
     /** Sends a command. Later reads of the account on this gateway reflect its effects. */
@@ -196,7 +201,8 @@ public final class AccountCommands {
         return send(command, RejectTable::of);
     }
 
-    private CompletableFuture<Receipt> send(final EncodedCommand command, final Function<RejectReason, ApiError> rejects) {
+    private CompletableFuture<Receipt> send(
+            final EncodedCommand command, final Function<RejectReason, ApiError> rejects) {
         return execute(command, rejects).thenApply(Receipt::of);
     }
 

@@ -81,7 +81,8 @@ public final class CommandSender {
     }
 
     /** Admits a batch and returns its header. The fingerprint covers the request ids of its orders. */
-    EncodedCommand.Header header(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
+    EncodedCommand.Header header(
+            final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         admission.admit(origin, access, orders, fingerprint);
         return new EncodedCommand.Header(
                 origin,
@@ -127,7 +128,8 @@ public final class CommandSender {
     /**
      * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
      */
-    CompletableFuture<OrderVerdict> test(final Caller caller, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
+    CompletableFuture<OrderVerdict> test(
+            final Caller caller, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
         final EncodedCommand.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
         final EncodedCommand command = encoding.apply(header);
         if (minNotional.refuses(command.buffer(), 0)) {

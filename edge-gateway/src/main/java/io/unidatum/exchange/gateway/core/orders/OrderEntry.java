@@ -89,7 +89,8 @@ public final class OrderEntry {
 
     private CompletableFuture<CommandResult> send(final CommandOrigin origin, final OrderSpec order) {
         return sender.send(
-                EncodedCommand.newOrder(sender.header(origin, Access.TRADE, 1), sendable(order)), order.clientOrderId());
+                EncodedCommand.newOrder(sender.header(origin, Access.TRADE, 1), sendable(order)),
+                order.clientOrderId());
     }
 
     /** Whether the cluster itself rejects stops that would trigger at once. */

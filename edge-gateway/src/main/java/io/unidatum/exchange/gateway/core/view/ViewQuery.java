@@ -12,7 +12,8 @@ import java.util.function.Function;
  * @param function runs on the read model's thread.
  * @param result completed on the read model's thread.
  */
-record ViewQuery<T>(long minSequence, long deadlineNs, Function<ExchangeView, T> function, CompletableFuture<T> result) {
+record ViewQuery<T>(
+        long minSequence, long deadlineNs, Function<ExchangeView, T> function, CompletableFuture<T> result) {
     void run(final ExchangeView view) {
         final T value;
         try {

@@ -78,7 +78,8 @@ final class NewLists {
                 listName,
                 List.of(
                         working(),
-                        asStop(SpotOrderReader.read(parameters, "pending", shared("pendingSide", "pendingQuantity"), ""))));
+                        asStop(SpotOrderReader.read(
+                                parameters, "pending", shared("pendingSide", "pendingQuantity"), ""))));
     }
 
     OrderListRequest otoco() {

@@ -297,7 +297,8 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     }
 
     /** The checks are skipped if the order is not in the read model yet. */
-    private CompletableFuture<OrderRef> lookUp(final Request request, final SpotTarget target, final OrderStatus needed) {
+    private CompletableFuture<OrderRef> lookUp(
+            final Request request, final SpotTarget target, final OrderStatus needed) {
         final long account = request.account();
         final OrderRef name = target.name();
         if (name.orderId() != 0 && needed == OrderStatus.NULL_VAL && target.clientOrderId() == null) {

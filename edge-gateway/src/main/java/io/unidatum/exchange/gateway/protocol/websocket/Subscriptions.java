@@ -222,8 +222,10 @@ public final class Subscriptions {
         }
     }
 
-    private static WebSocketConnection.Key key(final ClientMessage message, final Channel channel, final Instrument instrument) {
-        return new WebSocketConnection.Key(channel, instrument.symbol(), channel == Channel.CANDLES ? message.interval() : null);
+    private static WebSocketConnection.Key key(
+            final ClientMessage message, final Channel channel, final Instrument instrument) {
+        return new WebSocketConnection.Key(
+                channel, instrument.symbol(), channel == Channel.CANDLES ? message.interval() : null);
     }
 
     private List<Instrument> instruments(final ClientMessage message) {
@@ -350,7 +352,8 @@ public final class Subscriptions {
     }
 
     /** Returns whether the account stream is open, and sends the client the error if opening failed. */
-    private boolean isAccountOpened(final WebSocketConnection connection, final ClientMessage message, final Throwable failure) {
+    private boolean isAccountOpened(
+            final WebSocketConnection connection, final ClientMessage message, final Throwable failure) {
         if (!connection.account().isOpen()) {
             return false;
         }

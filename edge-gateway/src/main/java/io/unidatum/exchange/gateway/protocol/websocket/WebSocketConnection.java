@@ -40,7 +40,8 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
     /** Identifies a subscription. The interval is null except for candles. */
     record Key(Channel channel, String symbol, CandleInterval interval) {}
 
-    WebSocketConnection(final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
+    WebSocketConnection(
+            final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
         super(socket, channel);
         this.id = id;
         this.address = address;

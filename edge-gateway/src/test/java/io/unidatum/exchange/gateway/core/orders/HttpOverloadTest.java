@@ -179,8 +179,8 @@ class HttpOverloadTest {
     }
 
     private RestVerticle server() {
-        final OrderAdmission ofRouter =
-                new OrderAdmission(keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
+        final OrderAdmission ofRouter = new OrderAdmission(
+                keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
         final OrderService orders = new OrderService(null, ofRouter, null, null, null);
         final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);

@@ -51,7 +51,8 @@ class ClosedSocketTest {
     @Test
     void shouldSendNothingAfterTheClose() throws IOException {
         assertThat(afterTheEnd(socket -> {
-                    final WebSocketConnection connection = new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket));
+                    final WebSocketConnection connection =
+                            new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket));
                     connection.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
                     connection.send("{}");
                     connection.ping();

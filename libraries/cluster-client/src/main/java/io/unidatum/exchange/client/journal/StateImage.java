@@ -117,8 +117,8 @@ public final class StateImage {
                 return Optional.empty();
             }
             try {
-                String damage =
-                        newest.archive.read(newest.recordings.peekFirst(), new SnapshotDispatcher(NO_OP_HANDLER), false);
+                String damage = newest.archive.read(
+                        newest.recordings.peekFirst(), new SnapshotDispatcher(NO_OP_HANDLER), false);
                 final SnapshotDispatcher reader = new SnapshotDispatcher(handler);
                 if (damage == null) {
                     damage = newest.archive.read(newest.recordings.peekFirst(), reader, false);

@@ -59,7 +59,8 @@ class SnapshotDispatcherTest {
             final int index = bit / 8 % damaged.capacity();
             damaged.putByte(index, (byte) (damaged.getByte(index) ^ (1 << (bit % 8))));
             messages.set(message, new UnsafeBuffer(damaged, 0, damaged.capacity() - cut));
-            final SnapshotDispatcher checked = new SnapshotDispatcher((templateId, buffer, offset, blockLength, version) -> {});
+            final SnapshotDispatcher checked =
+                    new SnapshotDispatcher((templateId, buffer, offset, blockLength, version) -> {});
             try {
                 messages.forEach(each -> checked.onMessage(each, 0, each.capacity()));
             } catch (final MalformedFrameException ex) {

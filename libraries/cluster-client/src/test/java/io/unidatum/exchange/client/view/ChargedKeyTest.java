@@ -68,10 +68,10 @@ class ChargedKeyTest {
 
     private void createLimitedKey(final long account, final long apiKeyId) {
         final SpendingLimit limit = new SpendingLimit("USD", 1_000 * ONE, SpendingPeriod.TOTAL);
-        exchange.administer(encode(account, 0, command -> command.setApiKey()
-                .apiKeyId(apiKeyId)
-                .generation(1)
-                .enabled(BooleanType.TRUE)));
+        exchange.administer(encode(
+                account,
+                0,
+                command -> command.setApiKey().apiKeyId(apiKeyId).generation(1).enabled(BooleanType.TRUE)));
         exchange.administer(encode(account, 0, command -> limit.encode(command, apiKeyId)));
     }
 

@@ -81,7 +81,8 @@ public final class Health {
     /** As {@link #of}, but without blocking. The result never completes exceptionally. */
     public static CompletableFuture<Response> ofAsync(final String endpoint) {
         try {
-            return HTTP.sendAsync(HttpRequests.to("http://" + endpoint + "/health").build())
+            return HTTP.sendAsync(
+                            HttpRequests.to("http://" + endpoint + "/health").build())
                     .thenApply(Health::parse)
                     .exceptionally(failure -> NO_RESPONSE);
         } catch (final IOException ex) {

@@ -19,8 +19,8 @@ class RequiredPortsTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             final int port = taken.getLocalPort();
 
-            assertThatThrownBy(
-                            () -> new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
+            assertThatThrownBy(() ->
+                            new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
                     .isInstanceOf(UserError.class)
                     .hasMessage(
                             "port " + port + " on 127.0.0.1 is taken: stop what uses it, or set REST_PORT to another");
@@ -32,11 +32,13 @@ class RequiredPortsTest {
         try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(HOST, FreePorts.basePort(1)))) {
             final int port = taken.getLocalPort();
 
-            assertThatThrownBy(() ->
-                            new RequiredPorts().udp(HOST, port, "MARKET_DATA_PORT").run())
+            assertThatThrownBy(() -> new RequiredPorts()
+                            .udp(HOST, port, "MARKET_DATA_PORT")
+                            .run())
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("MARKET_DATA_PORT");
-            assertThatCode(() -> new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
+            assertThatCode(() ->
+                            new RequiredPorts().tcp(HOST, port, "REST_PORT").run())
                     .doesNotThrowAnyException();
         }
     }

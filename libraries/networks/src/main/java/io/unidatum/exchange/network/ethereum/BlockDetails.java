@@ -74,8 +74,8 @@ final class BlockDetails {
                     .forEach(each -> receipts.put(each.transaction(), each));
         }
         final List<String> missing = missingFrom(receipts);
-        final List<RpcReply<Optional<Receipt>>> replies =
-                node.tryAll(StreamedFields.nullable(reader::ofTransaction), calls("eth_getTransactionReceipt", missing), PROBE);
+        final List<RpcReply<Optional<Receipt>>> replies = node.tryAll(
+                StreamedFields.nullable(reader::ofTransaction), calls("eth_getTransactionReceipt", missing), PROBE);
         for (int i = 0; i < missing.size(); i++) {
             try {
                 // After a reorganisation, the node responds with the transaction's receipt in another block.

@@ -133,7 +133,8 @@ final class CallTraces {
             }
             try {
                 final String to = fields.has("to") ? fields.address("to") : null;
-                final AddressMovement outer = new AddressMovement(fields.address("from"), to, fields.numberOrZero("value"));
+                final AddressMovement outer =
+                        new AddressMovement(fields.address("from"), to, fields.numberOrZero("value"));
                 return new Trace(outer, !fields.has("error"), inner);
             } catch (final NodeException ex) {
                 return Trace.NOT_UNDERSTOOD;

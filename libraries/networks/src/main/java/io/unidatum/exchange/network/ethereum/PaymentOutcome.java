@@ -41,7 +41,9 @@ public enum PaymentOutcome {
             final Optional<StreamedFields> receipt;
             try {
                 receipt = node.call(
-                        StreamedFields.nullable(parser -> StreamedFields.read(parser, RECEIPT)), "eth_getTransactionReceipt", id);
+                        StreamedFields.nullable(parser -> StreamedFields.read(parser, RECEIPT)),
+                        "eth_getTransactionReceipt",
+                        id);
             } catch (final NodeException ex) {
                 if (ex.isTooLarge()) {
                     return EXECUTED;

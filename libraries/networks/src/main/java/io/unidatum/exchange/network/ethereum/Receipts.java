@@ -115,7 +115,8 @@ final class Receipts {
         if (topics.size() != TRANSFER_TOPICS) {
             throw StreamedFields.malformed("sender and recipient in a transfer of " + asset);
         }
-        final AddressMovement movement = new AddressMovement(address(topics.get(1)), address(topics.get(2)), log.number("data"));
+        final AddressMovement movement =
+                new AddressMovement(address(topics.get(1)), address(topics.get(2)), log.number("data"));
         return movement.units().signum() == 0
                 ? Optional.empty()
                 : Optional.of(new TokenTransfer(log.word("transactionHash"), asset, movement));

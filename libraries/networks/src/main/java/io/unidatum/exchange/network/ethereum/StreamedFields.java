@@ -43,7 +43,8 @@ final class StreamedFields {
      * Reads an object and keeps the wanted fields. Any other non-null field is passed to {@code other}, which must
      * consume its value.
      */
-    static StreamedFields read(final JsonParser parser, final Set<String> wanted, final OtherField other) throws IOException {
+    static StreamedFields read(final JsonParser parser, final Set<String> wanted, final OtherField other)
+            throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw malformed("an object");
         }

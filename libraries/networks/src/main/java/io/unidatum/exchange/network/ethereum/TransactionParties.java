@@ -24,8 +24,8 @@ public record TransactionParties(String sender, String recipient) {
         final List<RpcCall> calls = ids.stream()
                 .map(id -> RpcCall.of("eth_getTransactionByHash", id))
                 .toList();
-        final List<RpcReply<Optional<TransactionParties>>> replies =
-                new JsonRpc(node).tryAll(StreamedFields.nullable(TransactionParties::read), calls, RpcCall.of("eth_chainId"));
+        final List<RpcReply<Optional<TransactionParties>>> replies = new JsonRpc(node)
+                .tryAll(StreamedFields.nullable(TransactionParties::read), calls, RpcCall.of("eth_chainId"));
         final Map<String, TransactionParties> found = new HashMap<>();
         for (int i = 0; i < ids.size(); i++) {
             final String id = ids.get(i);
@@ -38,7 +38,8 @@ public record TransactionParties(String sender, String recipient) {
     }
 
     private static TransactionParties read(final JsonParser parser) throws IOException {
-        final StreamedFields fields = StreamedFields.read(parser, Set.of("from", "to"), (name, others) -> parser.skipChildren());
+        final StreamedFields fields =
+                StreamedFields.read(parser, Set.of("from", "to"), (name, others) -> parser.skipChildren());
         return new TransactionParties(
                 EthereumAddress.canonical(fields.address("from")).orElseThrow(),
                 fields.has("to")

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.apitests.binary;
 
-import static io.unidatum.exchange.apitests.fixtures.BinaryTrader.ONE;
-import static io.unidatum.exchange.apitests.fixtures.BinaryTrader.order;
 import static io.unidatum.exchange.apitests.binary.RawMaker.NO_EVENTS;
 import static io.unidatum.exchange.apitests.binary.RawMaker.all;
+import static io.unidatum.exchange.apitests.fixtures.BinaryTrader.ONE;
+import static io.unidatum.exchange.apitests.fixtures.BinaryTrader.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 

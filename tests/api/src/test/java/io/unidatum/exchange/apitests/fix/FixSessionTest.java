@@ -402,7 +402,8 @@ class FixSessionTest {
                 "a list with too few entries; 35=E|; 25014=a|1385=1|73=2|11=a|40=2|54=1|55=DEC55USD|; 371=73|",
                 "a message that does not exist; 35=ZZ|; 58=x|; 372=ZZ|"
             })
-    void shouldRefuseAnIncorrectMessageAndStayLoggedOn(final String what, final String type, final String body, final String named) {
+    void shouldRefuseAnIncorrectMessageAndStayLoggedOn(
+            final String what, final String type, final String body, final String named) {
         try (RawFixClient client = client()) {
             client.logOn(55001);
             client.send(type, body);

@@ -40,7 +40,8 @@ class ArchivedHistoryTest {
     private final Instant later = Instant.now().plus(Duration.ofDays(32));
 
     @Test
-    void shouldMarkIncompleteListsAndRefuseResponsesThatCannotBeMarked(@TempDir final Path folder) throws SQLException, IOException {
+    void shouldMarkIncompleteListsAndRefuseResponsesThatCannotBeMarked(@TempDir final Path folder)
+            throws SQLException, IOException {
         try (Exchange exchange = Exchange.launch(1);
                 Books books = new Books(exchange)) {
             final String filled;

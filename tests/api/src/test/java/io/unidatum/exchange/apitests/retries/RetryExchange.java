@@ -122,7 +122,7 @@ final class RetryExchange implements AutoCloseable {
     }
 
     private RestClient.Response create(final long account, final String path, final String fields) {
-        final RestClient.Response response = rest(account).post(path, JsonRetryClient.object(fields));
+        final RestClient.Response response = rest(account).post(path, RestClient.object(fields));
         assertThat(response.status()).as("%s", response.json()).isEqualTo(201);
         return response;
     }

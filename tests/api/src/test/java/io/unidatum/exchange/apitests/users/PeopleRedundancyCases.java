@@ -19,8 +19,8 @@ abstract class PeopleRedundancyCases extends PeopleExchange {
     void shouldShareSessionsAndLimitsAndFailOver() throws IOException {
         final Person person = signUp("twice@example.com");
         try (CutLine toDatabase = CutLine.toDatabase(books.postgresUrl());
-                AccountsService second =
-                        launchAccounts(AccountsContext.SHOW, Books.dataSource(toDatabase.reroute(books.postgresUrl())), 0);
+                AccountsService second = launchAccounts(
+                        AccountsContext.SHOW, Books.dataSource(toDatabase.reroute(books.postgresUrl())), 0);
                 CutLine toFirst = new CutLine(accounts.port());
                 EdgeGateway both = gateway(ctx -> ctx.neighbours.accounts =
                         List.of("127.0.0.1:" + toFirst.port(), "127.0.0.1:" + second.port()))) {

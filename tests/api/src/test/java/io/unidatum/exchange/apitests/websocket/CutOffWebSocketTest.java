@@ -50,8 +50,8 @@ class CutOffWebSocketTest {
     private static void subscribe(final WsClient spot, final long key) {
         final long timeMs = System.currentTimeMillis();
         final String signature = SpotApiClient.signature(key, "apiKey=" + key + "&timestamp=" + timeMs);
-        spot.send(RestClient.object("'id':1,'method':'userDataStream.subscribe.signature','params':{'apiKey':'"
-                + key + "','timestamp':" + timeMs + ",'signature':'" + signature + "'}"));
+        spot.send(RestClient.object("'id':1,'method':'userDataStream.subscribe.signature','params':{'apiKey':'" + key
+                + "','timestamp':" + timeMs + ",'signature':'" + signature + "'}"));
         assertThat(spot.next().path("status").asInt()).isEqualTo(200);
     }
 }

@@ -68,6 +68,7 @@ class GroupModelTest {
     }
 
     private static void send(final ModelledExchange exchange, final byte[] message) {
-        exchange.apply(new StepWriter.Input(exchange.engine.machine.time() + 1, EngineFixture.GATEWAY, 1, message, false));
+        exchange.apply(
+                new StepWriter.Input(exchange.engine.machine.time() + 1, EngineFixture.GATEWAY, 1, message, false));
     }
 }

@@ -160,7 +160,8 @@ class RetentionTest {
         rejected(RejectReason.INVALID_DURATION, c -> c.setRetention(367L * 86_400 * EngineFixture.SECOND, 1));
         rejected(RejectReason.INVALID_LIMIT, c -> c.setRetention(0, 0));
         rejected(RejectReason.INVALID_LIMIT, c -> c.setRetention(0, 17));
-        assertThat(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(16, true)).reason())
+        assertThat(exchange.send(EngineFixture.NODE, 0, c -> c.reportSpace(16, true))
+                        .reason())
                 .isEqualTo(RejectReason.INVALID_LIMIT);
         for (int i = 1; i < 16; i++) {
             final String name = "consumer-" + i;

@@ -118,13 +118,20 @@ class OrderLifecycleTest {
         final long fortune = Long.MAX_VALUE / 100 * 99;
         accept(exchange.adapt(1003, c -> c.deposit(EngineFixture.BTC, fortune, 900)));
         accept(exchange.trade(
-                1003, c -> c.newOrder(EngineFixture.DEC_BTC, BUY, OrderType.LIMIT, TimeInForce.GTC, fortune, d("1"), "")));
+                1003,
+                c -> c.newOrder(EngineFixture.DEC_BTC, BUY, OrderType.LIMIT, TimeInForce.GTC, fortune, d("1"), "")));
         exchange.journal.take();
 
         final Response response = exchange.trade(
                 1004,
                 c -> c.newOrder(
-                        EngineFixture.DEC_BTC, SELL, OrderType.LIMIT, TimeInForce.GTC, Long.MAX_VALUE / 111, d("100"), ""));
+                        EngineFixture.DEC_BTC,
+                        SELL,
+                        OrderType.LIMIT,
+                        TimeInForce.GTC,
+                        Long.MAX_VALUE / 111,
+                        d("100"),
+                        ""));
 
         assertThat(response.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
         final Account seller = exchange.machine.state().accounts.get(1004);

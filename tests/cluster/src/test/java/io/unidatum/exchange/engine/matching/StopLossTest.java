@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.base.OrderFlag.PERSISTENT;
 import static io.unidatum.exchange.engine.fixture.EngineFixture.SECOND;
 import static io.unidatum.exchange.engine.fixture.EngineFixture.accept;
 import static io.unidatum.exchange.engine.fixture.EngineFixture.d;
 import static io.unidatum.exchange.engine.fixture.MarketFixture.TAKER;
-import static io.unidatum.exchange.engine.base.OrderFlag.PERSISTENT;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.limit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stopLimit;

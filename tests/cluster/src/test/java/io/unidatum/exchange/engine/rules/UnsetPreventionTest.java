@@ -75,7 +75,8 @@ class UnsetPreventionTest {
         return commands.message();
     }
 
-    private static Response send(final MarketFixture target, final Function<Commands, byte[]> command, final int fieldOffset) {
+    private static Response send(
+            final MarketFixture target, final Function<Commands, byte[]> command, final int fieldOffset) {
         return target.exchange.trade(MAKER, command.andThen(message -> {
             message[MessageHeaderEncoder.ENCODED_LENGTH + fieldOffset] = 0;
             return message;

@@ -69,7 +69,8 @@ class SlicedSnapshotTest {
 
             final RequestStore requests = exchange.machine.state().requests;
             requests.extend(
-                    requests.find(exchange.commands.requestIdHigh, requestId), exchange.now + 20 * EngineFixture.SECOND);
+                    requests.find(exchange.commands.requestIdHigh, requestId),
+                    exchange.now + 20 * EngineFixture.SECOND);
             for (final long id : new long[] {1, 2, 3, 4, 5, 4}) {
                 accept(exchange.operate(BUYER, c -> c.setApiKey(id, 2, false)));
             }
@@ -83,7 +84,8 @@ class SlicedSnapshotTest {
         final EngineFixture exchange = withBids(0);
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         accept(exchange.operate(BUYER, c -> c.setApiKey(1, 1, true)));
-        accept(exchange.operate(BUYER, c -> c.setSpendingLimit(1, "USD", EngineFixture.d("100"), SpendingPeriod.TOTAL)));
+        accept(exchange.operate(
+                BUYER, c -> c.setSpendingLimit(1, "USD", EngineFixture.d("100"), SpendingPeriod.TOTAL)));
         exchange.commands.actor = 1;
         accept(exchange.limit(BUYER, Side.BUY, "1", "10"));
         exchange.commands.actor = 0;

@@ -195,7 +195,8 @@ class CapacityTest {
         }
         refused(RejectReason.OVERLOADED, market.sell("1", "100"));
         accept(exchange.cancel(MAKER, 1));
-        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed()).isTrue();
+        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed())
+                .isTrue();
         for (long order = 2; order <= 57; order++) {
             accept(exchange.cancel(MAKER, order));
         }
@@ -203,7 +204,8 @@ class CapacityTest {
 
         accept(market.buy("1", "90"));
         accept(withdraw());
-        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed()).isTrue();
+        assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed())
+                .isTrue();
         exchange.deposit(MAKER, BTC, "1");
         market.set(InstrumentStatus.POST_ONLY);
         exchange.pass(10 * SECOND);

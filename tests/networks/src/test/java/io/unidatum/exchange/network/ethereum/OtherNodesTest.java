@@ -119,8 +119,7 @@ class OtherNodesTest {
         "\"(CALL|CREATE)\", \"TRANSFER\"",
         "\"from\", \"sender\""
     })
-    void shouldUseATransactionsOwnValueIfItsTraceIsInvalid(final String truth, final String lie)
-            throws IOException {
+    void shouldUseATransactionsOwnValueIfItsTraceIsInvalid(final String truth, final String lie) throws IOException {
         node.lie("debug_.*", truth, lie);
         final Block block = block(1);
         assertThat(block.arrivals()).containsExactly(plain, token);

@@ -60,7 +60,10 @@ final class ExchangeCoreEngine implements BookEngine {
             switch (BookFlow.kind(head)) {
                 case BookFlow.NEW_GTC, BookFlow.NEW_IOC -> {
                     reports.accepted(command.orderId, command.price, command.size);
-                    place(BookFlow.kind(head) == BookFlow.NEW_GTC ? OrderType.GTC : OrderType.IOC, BookFlow.isSell(head), reports);
+                    place(
+                            BookFlow.kind(head) == BookFlow.NEW_GTC ? OrderType.GTC : OrderType.IOC,
+                            BookFlow.isSell(head),
+                            reports);
                 }
                 case BookFlow.CANCEL -> process(OrderCommandType.CANCEL_ORDER, reports);
                 case BookFlow.REDUCE -> process(OrderCommandType.REDUCE_ORDER, reports);

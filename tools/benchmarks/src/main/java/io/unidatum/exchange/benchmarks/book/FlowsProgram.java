@@ -58,7 +58,8 @@ public final class FlowsProgram {
         Figures.print("flows.worst_ratio_to_exchange_core", worst / Collections.min(engines.get(1)), "x");
     }
 
-    private static void checkHash(final BookEngine engine, final BookFlow flow, final String expected, final ReportLog log)
+    private static void checkHash(
+            final BookEngine engine, final BookFlow flow, final String expected, final ReportLog log)
             throws NoSuchAlgorithmException {
         log.clear();
         engine.run(flow, 0, flow.messages(), log);

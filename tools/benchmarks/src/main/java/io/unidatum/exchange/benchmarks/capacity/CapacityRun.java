@@ -142,7 +142,8 @@ final class CapacityRun {
                     count,
                     observer.usage(member).orders());
         }
-        results.expect("PostgreSQL has the open orders " + when, count, new LedgerQueries(exchange).number(OPEN_ORDERS));
+        results.expect(
+                "PostgreSQL has the open orders " + when, count, new LedgerQueries(exchange).number(OPEN_ORDERS));
     }
 
     private void undisturbed(final String name, final Results.Step step) throws Exception {

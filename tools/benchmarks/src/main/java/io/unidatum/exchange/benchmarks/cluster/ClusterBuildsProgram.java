@@ -65,8 +65,8 @@ public final class ClusterBuildsProgram {
                 System.out.println("Turn " + turn + " of " + turns + ": " + settings.word("FROM", ""));
                 final Map<Figure, Double> figures = measure(earlier, settings, cycle);
                 results.earlier().add(figures);
-                final long saturated =
-                        figures.getOrDefault(MeasuredClusterProgram.SATURATED, 0.0).longValue();
+                final long saturated = figures.getOrDefault(MeasuredClusterProgram.SATURATED, 0.0)
+                        .longValue();
                 own = settings.withDefaults(Map.of(ClusterPart.SATURATED, Long.toString(saturated)));
             }
             System.out.println("Turn " + turn + " of " + turns + ": this build");

@@ -62,7 +62,10 @@ public final class ClusterProgram {
     }
 
     private void turn(
-            final String service, final boolean isDurable, final int members, final Map<ClusterPart, Comparison> comparisons)
+            final String service,
+            final boolean isDurable,
+            final int members,
+            final Map<ClusterPart, Comparison> comparisons)
             throws IOException, InterruptedException {
         final boolean isExchange = service.equals(BenchmarkNode.EXCHANGE);
         try (Cleanup cleanup = new Cleanup()) {

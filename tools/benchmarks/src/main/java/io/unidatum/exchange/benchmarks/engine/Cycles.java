@@ -42,7 +42,8 @@ public record Cycles(int encoding, long seed) {
                 }));
     }
 
-    private FlowCounts write(final Path file, final Shape shape, final BiConsumer<CommandFlow, OrderCycle.Writer> generator)
+    private FlowCounts write(
+            final Path file, final Shape shape, final BiConsumer<CommandFlow, OrderCycle.Writer> generator)
             throws IOException {
         final Venue venue = new Venue(shape, encoding);
         try (OrderCycle.Writer cycle = new OrderCycle.Writer(file, venue.machine)) {

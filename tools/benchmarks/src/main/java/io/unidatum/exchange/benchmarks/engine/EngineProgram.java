@@ -47,7 +47,8 @@ public final class EngineProgram {
         this.settings = settings;
         this.folder = folder;
         parts = settings.parts(List.of(EnginePart.values()));
-        if (parts.contains(EnginePart.PEER) && among(EnginePart.SMALL, EnginePart.PROMISE).isEmpty()) {
+        if (parts.contains(EnginePart.PEER)
+                && among(EnginePart.SMALL, EnginePart.PROMISE).isEmpty()) {
             throw new IllegalArgumentException("PART=peer needs small or promise beside it");
         }
     }
@@ -75,7 +76,8 @@ public final class EngineProgram {
     }
 
     private List<TurnResults> run(final Distribution earlier) throws IOException, InterruptedException {
-        for (final EnginePart part : among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE, EnginePart.SUSTAINED)) {
+        for (final EnginePart part :
+                among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE, EnginePart.SUSTAINED)) {
             System.out.printf(
                     Locale.ROOT,
                     "%s: %,d instruments, %,d accounts; %s%n",
@@ -84,7 +86,8 @@ public final class EngineProgram {
                     part.shape.accounts(),
                     part.generate(folder, settings));
         }
-        alternate(among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE), earlier, settings.count("ROUNDS", 1, 1));
+        alternate(
+                among(EnginePart.SMALL, EnginePart.PROMISE, EnginePart.LARGE), earlier, settings.count("ROUNDS", 1, 1));
         alternate(among(EnginePart.SUSTAINED), null, 1);
         alternate(among(EnginePart.STATE), earlier, 1);
         return results;
@@ -95,7 +98,8 @@ public final class EngineProgram {
         if (chosen.isEmpty()) {
             return;
         }
-        final List<EnginePart> shared = parts.contains(EnginePart.PEER) ? among(EnginePart.SMALL, EnginePart.PROMISE) : List.of();
+        final List<EnginePart> shared =
+                parts.contains(EnginePart.PEER) ? among(EnginePart.SMALL, EnginePart.PROMISE) : List.of();
         final TurnResults builds = new TurnResults(new ArrayList<>(), new ArrayList<>());
         final TurnResults peer = new TurnResults(new ArrayList<>(), List.of());
         for (int round = 1; round <= rounds; round++) {
@@ -129,7 +133,8 @@ public final class EngineProgram {
             final List<RunningProgram> programs = new ArrayList<>();
             for (final Distribution build : builds) {
                 final String label = programs.isEmpty() ? "" : "earlier build: ";
-                programs.add(runner(build, chosen).startAs("node", MeasuredEngineProgram.class, overrides(), label, cleanup));
+                programs.add(runner(build, chosen)
+                        .startAs("node", MeasuredEngineProgram.class, overrides(), label, cleanup));
             }
             RunningProgram.takeTurns(programs);
             for (final RunningProgram program : programs) {
@@ -145,7 +150,8 @@ public final class EngineProgram {
                 .with("PART", chosen.stream().map(EnginePart::label).collect(Collectors.joining(",")));
     }
 
-    private Map<Figure, Double> measurePeer(final List<EnginePart> shared, final Map<Figure, Double> own) throws IOException {
+    private Map<Figure, Double> measurePeer(final List<EnginePart> shared, final Map<Figure, Double> own)
+            throws IOException {
         final Map<Figure, Double> figures = new LinkedHashMap<>();
         for (final EnginePart part : shared) {
             final String name = part.shape.name();

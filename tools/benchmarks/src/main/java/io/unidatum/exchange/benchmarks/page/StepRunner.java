@@ -37,7 +37,8 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         for (final BenchmarkExecution step : folder.pending(steps)) {
             runStep(step, facts);
         }
-        final List<String> failed = folder.pending(steps).stream().map(BenchmarkExecution::id).toList();
+        final List<String> failed =
+                folder.pending(steps).stream().map(BenchmarkExecution::id).toList();
         if (!failed.isEmpty()) {
             throw new IllegalStateException("These steps failed: " + String.join(", ", failed)
                     + ". To repeat only them, run the same command with RUN=" + folder.path());

@@ -112,7 +112,8 @@ final class ExchangeParts {
         if (signedOrders == null) {
             signedOrders = SignedOrders.withNewKeys(exchange, FIRST_ACCOUNT);
         }
-        final Supplier<ByteBuffer> orders = part == PathPart.SPOT_OPEN ? signedOrders::overSpot : signedOrders::overRest;
+        final Supplier<ByteBuffer> orders =
+                part == PathPart.SPOT_OPEN ? signedOrders::overSpot : signedOrders::overRest;
         try (HttpLoad load =
                 new HttpLoad(exchange.ports().rest(0), HttpParts.connections(settings), connection -> orders)) {
             return load.open(HttpParts.intervalNs(settings), forNs);

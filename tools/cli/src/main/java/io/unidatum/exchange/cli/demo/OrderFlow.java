@@ -80,7 +80,11 @@ final class OrderFlow {
     }
 
     private void resting(
-            final ObjectNode body, final int index, final DemoInstrument instrument, final boolean buy, final long lots) {
+            final ObjectNode body,
+            final int index,
+            final DemoInstrument instrument,
+            final boolean buy,
+            final long lots) {
         body.put("type", "limit");
         final int kind = random.nextInt(100);
         final boolean postOnly = kind < POST_ONLY_PERCENT;

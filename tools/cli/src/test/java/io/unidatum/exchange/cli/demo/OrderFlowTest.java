@@ -90,8 +90,8 @@ class OrderFlowTest {
         assertThat(instrument("DEC/USD", "0.01", "0.01", null).price()).isEqualTo(100 * Decimal8.ONE);
     }
 
-    private static DemoInstrument instrument(final String symbol, final String tick, final String lot, final String last)
-            throws IOException {
+    private static DemoInstrument instrument(
+            final String symbol, final String tick, final String lot, final String last) throws IOException {
         return DemoInstrument.of(
                 MAPPER.createObjectNode()
                         .put("symbol", symbol)

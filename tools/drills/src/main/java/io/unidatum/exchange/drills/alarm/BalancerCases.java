@@ -132,8 +132,9 @@ final class BalancerCases {
     }
 
     private void issueCertificate(final int days) {
-        ExternalCommands.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=localhost"
-                + " -days " + days + " -out " + certificate + " -keyout " + certificate + ".key");
+        ExternalCommands.run(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=localhost"
+                        + " -days " + days + " -out " + certificate + " -keyout " + certificate + ".key");
     }
 
     private void connectClients() throws IOException {

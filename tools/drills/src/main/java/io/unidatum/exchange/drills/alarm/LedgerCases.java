@@ -165,6 +165,8 @@ final class LedgerCases {
     private static void endBlockers(final AlarmTestExchange target) {
         // No query is blocked while the adapter pauses between two attempts.
         Await.until(
-                "a connection blocks another", TIMEOUT, () -> new LedgerQueries(target.exchange()).number(END_BLOCKERS) > 0);
+                "a connection blocks another",
+                TIMEOUT,
+                () -> new LedgerQueries(target.exchange()).number(END_BLOCKERS) > 0);
     }
 }

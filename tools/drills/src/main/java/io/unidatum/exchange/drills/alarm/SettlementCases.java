@@ -65,7 +65,8 @@ final class SettlementCases {
 
     private static void resumeWithdrawals(final AlarmTestExchange target) throws SQLException {
         final RunningExchange exchange = target.exchange();
-        final String item = new LedgerQueries(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
+        final String item =
+                new LedgerQueries(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
         for (final String operator : List.of("ann", "ben")) {
             exchange.run(Map.of("SUDO_USER", operator), 0, "admin", "held", "release", item, "--reason", "funded");
         }

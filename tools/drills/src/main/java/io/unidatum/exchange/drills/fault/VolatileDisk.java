@@ -56,7 +56,8 @@ public final class VolatileDisk implements AutoCloseable {
         try {
             DiskImage.format(folder, megabytes);
             if (!Files.exists(disk.program)) {
-                ExternalCommands.compile(PROGRAM, disk.program, "-I" + FUSE_HEADERS + " -D_FILE_OFFSET_BITS=64 -lfuse3");
+                ExternalCommands.compile(
+                        PROGRAM, disk.program, "-I" + FUSE_HEADERS + " -D_FILE_OFFSET_BITS=64 -lfuse3");
             }
             disk.switchOn();
         } catch (final IllegalStateException ex) {

@@ -24,7 +24,8 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     /** Records an invocation, and returns the handle for its outcome. Call immediately before sending. */
-    public Invocation invoke(final String client, final String gateway, final long account, final RecordedRequest request) {
+    public Invocation invoke(
+            final String client, final String gateway, final long account, final RecordedRequest request) {
         final long id = lastId.incrementAndGet();
         open.incrementAndGet();
         final long sentAtMs = System.currentTimeMillis();

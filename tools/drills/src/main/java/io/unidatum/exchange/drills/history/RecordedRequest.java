@@ -57,7 +57,8 @@ public record RecordedRequest(
             final String symbol,
             final String side,
             final long quantity) {
-        return new RecordedRequest(Kind.NEW, requestId, 0, clientOrderId, symbol, side, "market", "IOC", 0, quantity, 0);
+        return new RecordedRequest(
+                Kind.NEW, requestId, 0, clientOrderId, symbol, side, "market", "IOC", 0, quantity, 0);
     }
 
     /** Creates a cancel by order id. */
@@ -71,7 +72,8 @@ public record RecordedRequest(
     }
 
     /** Creates an amendment; a price or quantity of 0 leaves that value unchanged. */
-    public static RecordedRequest amend(final String requestId, final long orderId, final long price, final long quantity) {
+    public static RecordedRequest amend(
+            final String requestId, final long orderId, final long price, final long quantity) {
         return new RecordedRequest(Kind.AMEND, requestId, orderId, "", "", "", "", "", price, quantity, 0);
     }
 

@@ -61,7 +61,8 @@ public final class CancelOnDisconnectClients implements AutoCloseable {
             }
         }
         check("the load", false);
-        final int proofs = orders.stream().mapToInt(CancelOnDisconnectClient::proofs).sum();
+        final int proofs =
+                orders.stream().mapToInt(CancelOnDisconnectClient::proofs).sum();
         if (proofs == 0) {
             wrong.add("none of " + orders.size() + " clients had an order to look at");
         }

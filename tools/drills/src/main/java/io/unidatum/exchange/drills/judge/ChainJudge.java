@@ -47,7 +47,8 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
     }
 
     /** Also compares all credits with the chain's balances, and checks that withdrawals were never paused. */
-    public void judge(final ChainLoad load, final NonStandardDeposits awkward, final long sequence, final Verdict verdict)
+    public void judge(
+            final ChainLoad load, final NonStandardDeposits awkward, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
         final String ordinary = " AND d.account_id NOT BETWEEN " + NonStandardDeposits.FIRST_ACCOUNT + " AND "
                 + NonStandardDeposits.LAST_ACCOUNT;

@@ -43,7 +43,8 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
 
     private void compareBalances(
             final Trader trader, final long sequence, final JournalReplay replay, final List<String> wrong) {
-        final RecordedResponse response = fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
+        final RecordedResponse response =
+                fetch(trader, Kind.READ_BALANCE, "/api/v1/account/balance?min_sequence=" + sequence);
         final Map<String, Balance> seen = ReadCheck.balances(response);
         final Map<String, Balance> journal = replay.balances(trader.account());
         if (!seen.equals(journal)) {

@@ -24,7 +24,10 @@ final class ResponseCheck {
     private final List<Violation> violations;
 
     ResponseCheck(
-            final Journal journal, final JournalReplay replay, final SequenceBounds bounds, final List<Violation> violations) {
+            final Journal journal,
+            final JournalReplay replay,
+            final SequenceBounds bounds,
+            final List<Violation> violations) {
         this.replay = replay;
         this.bounds = bounds;
         this.violations = violations;

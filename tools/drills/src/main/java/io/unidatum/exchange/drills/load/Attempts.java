@@ -97,7 +97,8 @@ final class Attempts {
     private void onReply(final Attempt attempt, final AttemptResult reply) {
         final boolean unreachable = reply.result() == AttemptResult.Result.UNREACHABLE;
         final boolean inDoubt = reply.result() == AttemptResult.Result.IN_DOUBT;
-        final boolean isOpen = unreachable || inDoubt || (attempt.inDoubt() && reply.result() == AttemptResult.Result.REFUSED);
+        final boolean isOpen =
+                unreachable || inDoubt || (attempt.inDoubt() && reply.result() == AttemptResult.Result.REFUSED);
         if (!isOpen || !attempt.call().isCommand()) {
             complete(attempt, reply);
             return;

@@ -73,7 +73,9 @@ final class BinaryReplies {
             final RejectReason reason = outcome.rejectReason();
             if (reason != RejectReason.NONE) {
                 reply.complete(AttemptResult.without(
-                        TRANSIENT_REASONS.contains(reason) ? AttemptResult.Result.REFUSED : AttemptResult.Result.REJECTED,
+                        TRANSIENT_REASONS.contains(reason)
+                                ? AttemptResult.Result.REFUSED
+                                : AttemptResult.Result.REJECTED,
                         "binary " + reason.name()));
                 return;
             }

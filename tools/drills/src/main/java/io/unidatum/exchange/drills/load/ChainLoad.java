@@ -96,7 +96,8 @@ public final class ChainLoad implements Callable<Void> {
     /** Switches to a promoted site, resubmits the withdrawals that it lacks, and sends the remaining transfers. */
     public void resumeAt(final RunningExchange site) throws IOException, InterruptedException, SQLException {
         exchange = site;
-        final Map<String, String> known = new LedgerQueries(site).pairs("SELECT lower(address), state FROM withdrawals");
+        final Map<String, String> known =
+                new LedgerQueries(site).pairs("SELECT lower(address), state FROM withdrawals");
         transfers.stream()
                 .limit(sent)
                 .filter(each -> !known.containsKey(each.outside()))

@@ -96,7 +96,9 @@ final class LoadClient {
                 account,
                 number,
                 key,
-                known.orderId() == 0 ? RecordedRequest.cancel(id, known.clientOrderId()) : RecordedRequest.cancel(id, known.orderId()),
+                known.orderId() == 0
+                        ? RecordedRequest.cancel(id, known.clientOrderId())
+                        : RecordedRequest.cancel(id, known.orderId()),
                 known);
     }
 

@@ -153,7 +153,8 @@ final class RestLine implements Line {
         if (status == NOT_AVAILABLE || status == TOO_MANY) {
             return AttemptResult.without(AttemptResult.Result.REFUSED, code);
         }
-        return AttemptResult.without(status < FIRST_SERVER_ERROR ? AttemptResult.Result.REJECTED : AttemptResult.Result.IN_DOUBT, code);
+        return AttemptResult.without(
+                status < FIRST_SERVER_ERROR ? AttemptResult.Result.REJECTED : AttemptResult.Result.IN_DOUBT, code);
     }
 
     private static AttemptResult broken(final Throwable failure) {
@@ -163,6 +164,7 @@ final class RestLine implements Line {
         }
         final String code = cause.getClass().getSimpleName();
         return AttemptResult.without(
-                cause instanceof ConnectException ? AttemptResult.Result.UNREACHABLE : AttemptResult.Result.IN_DOUBT, code);
+                cause instanceof ConnectException ? AttemptResult.Result.UNREACHABLE : AttemptResult.Result.IN_DOUBT,
+                code);
     }
 }

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param heldItems describes the deposits and blocks that wait for operators.
  * @param pauses describes every pause that there has been.
  */
-record ChainLedgerTotals(Map<String, Long> credits, Map<String, String> withdrawals, List<String> heldItems, List<String> pauses) {
+record ChainLedgerTotals(
+        Map<String, Long> credits, Map<String, String> withdrawals, List<String> heldItems, List<String> pauses) {
     static final String COMPLETED = "completed";
     static final String REFUNDED = "refunded";
     static final String HELD = "held";
@@ -37,7 +38,8 @@ record ChainLedgerTotals(Map<String, Long> credits, Map<String, String> withdraw
             WHERE asset IN (%s)""";
 
     /** Reads the books. Deposits up to {@code sequence}, such as the test accounts' first balances, are left out. */
-    static ChainLedgerTotals read(final LedgerQueries database, final Chain chain, final long sequence) throws SQLException {
+    static ChainLedgerTotals read(final LedgerQueries database, final Chain chain, final long sequence)
+            throws SQLException {
         final String assets =
                 chain.assets().stream().map(asset -> "'" + asset.name() + "'").collect(Collectors.joining(", "));
         final Map<String, Long> credits = new HashMap<>();

@@ -20,7 +20,8 @@ final class LivenessJudge {
         long to(Withdrawal withdrawal) throws IOException;
     }
 
-    static List<String> violations(final Claims claims, final ChainLedgerTotals books, final Payments payments) throws IOException {
+    static List<String> violations(final Claims claims, final ChainLedgerTotals books, final Payments payments)
+            throws IOException {
         final List<String> wrong = new ArrayList<>(books.heldItems());
         if (!claims.isPauseJustified()) {
             wrong.addAll(books.pauses());
@@ -38,8 +39,9 @@ final class LivenessJudge {
             final String status = books.status(withdrawal);
             final long paid = payments.to(withdrawal);
             final boolean isPaidOnce = ChainLedgerTotals.COMPLETED.equals(status) && paid == withdrawal.amount();
-            final boolean isExcused =
-                    withdrawal.isRefused() && paid == 0 && (ChainLedgerTotals.HELD.equals(status) || ChainLedgerTotals.REFUNDED.equals(status));
+            final boolean isExcused = withdrawal.isRefused()
+                    && paid == 0
+                    && (ChainLedgerTotals.HELD.equals(status) || ChainLedgerTotals.REFUNDED.equals(status));
             if (!isPaidOnce && !isExcused) {
                 wrong.add("the " + (withdrawal.isRefused() ? "refused" : "honest") + " withdrawal of "
                         + withdrawal.amount() + " to " + withdrawal.address() + " is " + status + ", on chain " + paid);

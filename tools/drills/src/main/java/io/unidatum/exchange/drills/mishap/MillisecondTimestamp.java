@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.mishap;
 
-import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 import static io.unidatum.exchange.drills.mishap.DecoinChain.DEC;
+import static io.unidatum.exchange.drills.mishap.MishapAsset.ONE;
 
 import io.unidatum.exchange.drills.exchange.DecoinNode;
 import java.io.IOException;

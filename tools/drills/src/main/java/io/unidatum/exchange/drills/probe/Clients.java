@@ -44,7 +44,8 @@ final class Clients {
 
         binary = new BinaryOrderActivity(trader, new GatewayAddress(host, options.binaryPort), tls);
         fix = new FixOrderActivity(broker, options.addresses(options.fixPort), tls);
-        loops.add(new ActivityLoop(RestOrderActivity.NAME, new RestOrderActivity(RestOrderActivity.NAME, trader), ORDER_PAUSE));
+        loops.add(new ActivityLoop(
+                RestOrderActivity.NAME, new RestOrderActivity(RestOrderActivity.NAME, trader), ORDER_PAUSE));
         loops.add(new ActivityLoop(BinaryOrderActivity.NAME, binary, ORDER_PAUSE));
         loops.add(new ActivityLoop(FixOrderActivity.NAME, fix, FIX_PAUSE));
         if (options.mail != null) {
@@ -57,7 +58,8 @@ final class Clients {
             loops.add(new ActivityLoop("withdrawal", new WithdrawalActivity(broker, chain), SLOW_PAUSE));
         }
         if (options.webhook != null) {
-            loops.add(new ActivityLoop(WebhookActivity.NAME, new WebhookActivity(vertx, broker, options.webhook), SLOW_PAUSE));
+            loops.add(new ActivityLoop(
+                    WebhookActivity.NAME, new WebhookActivity(vertx, broker, options.webhook), SLOW_PAUSE));
         }
     }
 

@@ -39,7 +39,8 @@ final class FixOrderActivity implements Activity {
     private final FixSession session;
     private boolean shouldRest;
 
-    FixOrderActivity(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls) throws ConfigError {
+    FixOrderActivity(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls)
+            throws ConfigError {
         this.buyer = buyer;
         session = new FixSession(buyer.key(), this::onMessage);
         session.start(addresses, tls);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HistoryRecorderTest {
     private static final RecordedRequest ORDER = RecordedRequest.limit("ab", "c-1", "DEC/USD", "buy", "GTC", 100, 5);
-    private static final RecordedResponse ACCEPTED =
-            RecordedResponse.written(7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
+    private static final RecordedResponse ACCEPTED = RecordedResponse.written(
+            7, 9, new SeenOrder(17, "partially_filled", 2, 3), List.of(new SeenTrade(4, 100, 2)));
 
     @TempDir
     private Path folder;

@@ -122,7 +122,8 @@ final class HandmadeRun {
                 toMs,
                 account,
                 RecordedRequest.cancel(id, orderId),
-                RecordedResponse.written(sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
+                RecordedResponse.written(
+                        sequence, sequence, new SeenOrder(orderId, "cancelled", order[1], 0), List.of()));
     }
 
     void amend(final long fromMs, final long toMs, final long account, final long orderId, final long quantity) {
@@ -152,7 +153,12 @@ final class HandmadeRun {
 
     /** Records a read of one order at the latest sequence. */
     void readOrder(final long fromMs, final long toMs, final long account, final long orderId) {
-        add(fromMs, toMs, account, RecordedRequest.readOrder(orderId, 0), RecordedResponse.orders(sequence, List.of(seen(orderId))));
+        add(
+                fromMs,
+                toMs,
+                account,
+                RecordedRequest.readOrder(orderId, 0),
+                RecordedResponse.orders(sequence, List.of(seen(orderId))));
     }
 
     void readOpenOrders(final long fromMs, final long toMs, final long account) {
@@ -317,13 +323,21 @@ final class HandmadeRun {
     boolean isLinearizable() {
         final Journal whole = new Journal(journal, "");
         return AccountSearch.run(
-                        operations, whole, JournalOrderCheck.verify(operations, whole).effects(), 100_000, Duration.ofSeconds(10))
+                        operations,
+                        whole,
+                        JournalOrderCheck.verify(operations, whole).effects(),
+                        100_000,
+                        Duration.ofSeconds(10))
                 .stream()
                 .allMatch(result -> result.finding().isLinearizable());
     }
 
     private void add(
-            final long fromMs, final long toMs, final long account, final RecordedRequest request, final RecordedResponse response) {
+            final long fromMs,
+            final long toMs,
+            final long account,
+            final RecordedRequest request,
+            final RecordedResponse response) {
         operations.add(new Operation(
                 operations.size() + 1L,
                 "client",

@@ -65,7 +65,8 @@ public final class RandomRun {
                     id,
                     account,
                     gateway,
-                    RecordedRequest.limit(requestId, name, "DEC/USD", side, force, SmallMarket.PRICE, 1 + random.nextInt(9)));
+                    RecordedRequest.limit(
+                            requestId, name, "DEC/USD", side, force, SmallMarket.PRICE, 1 + random.nextInt(9)));
         } else if (draw < 55) {
             write(id, account, gateway, RecordedRequest.cancel(requestId, orderId));
         } else if (draw < 65) {
@@ -94,8 +95,8 @@ public final class RandomRun {
         } else if (result.reject() != null) {
             add(id, account, gateway, request, invokedNs, completedNs, Outcome.FAILED, result.reject(), null);
         } else {
-            final RecordedResponse response =
-                    RecordedResponse.written(result.firstSequence(), market.lastSequence(), result.order(), result.trades());
+            final RecordedResponse response = RecordedResponse.written(
+                    result.firstSequence(), market.lastSequence(), result.order(), result.trades());
             add(id, account, gateway, request, invokedNs, completedNs, Outcome.OK, "", response);
         }
     }

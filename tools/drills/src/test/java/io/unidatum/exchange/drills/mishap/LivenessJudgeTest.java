@@ -53,7 +53,8 @@ class LivenessJudgeTest {
 
     @Test
     void shouldExcuseAPauseButNoHeldItemAfterAFreeze() throws IOException {
-        final ChainLedgerTotals books = new ChainLedgerTotals(Map.of(), Map.of(), List.of("a block"), List.of("a pause"));
+        final ChainLedgerTotals books =
+                new ChainLedgerTotals(Map.of(), Map.of(), List.of("a block"), List.of("a pause"));
 
         assertThat(LivenessJudge.violations(claims, books, withdrawal -> 0)).containsExactly("a block", "a pause");
         claims.justifyPause();
@@ -66,6 +67,7 @@ class LivenessJudgeTest {
     }
 
     private List<String> credits(final Map<String, Long> credits) throws IOException {
-        return LivenessJudge.violations(claims, new ChainLedgerTotals(credits, Map.of(), List.of(), List.of()), withdrawal -> 0);
+        return LivenessJudge.violations(
+                claims, new ChainLedgerTotals(credits, Map.of(), List.of(), List.of()), withdrawal -> 0);
     }
 }

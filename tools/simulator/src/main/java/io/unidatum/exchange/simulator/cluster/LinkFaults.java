@@ -83,8 +83,10 @@ final class LinkFaults {
             final List<SimulatedNode> to,
             final List<ConsensusMessage.Type> types) {
         cluster.onFault((types.isEmpty() ? "messages" : types) + " from " + from + " to " + to + " " + fate);
-        final List<SimulatedMachine> senders = from.stream().map(node -> node.machine).toList();
-        final List<SimulatedMachine> receivers = to.stream().map(node -> node.machine).toList();
+        final List<SimulatedMachine> senders =
+                from.stream().map(node -> node.machine).toList();
+        final List<SimulatedMachine> receivers =
+                to.stream().map(node -> node.machine).toList();
         return message -> senders.contains(message.from())
                 && receivers.contains(message.to())
                 && (types.isEmpty() || types.contains(message.type()));

@@ -19,7 +19,8 @@ import org.agrona.DirectBuffer;
  * @param logTerm the last term of the log that the message describes; equal to {@code term} if the message has no such
  *     field.
  */
-public record ConsensusMessage(SimulatedMachine from, SimulatedMachine to, Type type, long term, long logTerm, long position) {
+public record ConsensusMessage(
+        SimulatedMachine from, SimulatedMachine to, Type type, long term, long logTerm, long position) {
     private static final List<Type> TYPES = List.of(Type.values());
 
     /** The messages that decide elections and commits. */
@@ -74,7 +75,8 @@ public record ConsensusMessage(SimulatedMachine from, SimulatedMachine to, Type 
     }
 
     /** Decodes a consensus message, or returns null if it is not one of the types listed above. */
-    static ConsensusMessage decode(final SimulatedMachine from, final SimulatedMachine to, final DirectBuffer buffer, final int offset) {
+    static ConsensusMessage decode(
+            final SimulatedMachine from, final SimulatedMachine to, final DirectBuffer buffer, final int offset) {
         final int templateId = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         for (final Type type : TYPES) {

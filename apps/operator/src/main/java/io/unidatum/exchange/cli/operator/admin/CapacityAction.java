@@ -81,8 +81,8 @@ final class CapacityAction extends AdminAction implements UsesRunningSettings {
         if (isRaised && !isForced) {
             requireHeaps(after, processes);
         }
-        final long sequence =
-                apply(client, AdminRequests.setCapacity(changes, reason(reason))).lastSequence();
+        final long sequence = apply(client, AdminRequests.setCapacity(changes, reason(reason)))
+                .lastSequence();
         out().println("The limits are set (sequence " + sequence + ")");
         // Nodes refresh their health reports periodically. Wait for a report that includes this change, so that the
         // operator's next command sees the new limits.

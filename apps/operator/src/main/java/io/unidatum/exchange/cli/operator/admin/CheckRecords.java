@@ -66,6 +66,7 @@ record CheckRecords(DataSource database) {
     }
 
     private static ScreeningStatus read(final ResultSet row) throws SQLException {
-        return new ScreeningStatus(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
+        return new ScreeningStatus(
+                row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
     }
 }

@@ -133,7 +133,9 @@ final class ClusterActions {
                         .forEach(doubt -> out().println("Warning: " + doubt));
             }
             final CommandResult result = applyAndReport(
-                    client, AdminRequests.setEncodingVersion(version), "Encoding version " + version + " is switched on");
+                    client,
+                    AdminRequests.setEncodingVersion(version),
+                    "Encoding version " + version + " is switched on");
             if (version >= EncodingVersions.CAPACITY) {
                 ClusterCapacity.setDefaults(client, cluster.members(), result.lastSequence())
                         .ifPresent(this::printLimits);

@@ -208,7 +208,8 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
             AdminAction.apply(
                     client,
-                    AdminRequests.raiseIds(new PreviousLedger(database).lastIds().plus(ID_GAP)));
+                    AdminRequests.raiseIds(
+                            new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
             report("PostgreSQL is promoted.");
             final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(

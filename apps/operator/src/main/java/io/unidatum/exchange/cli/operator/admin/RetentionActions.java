@@ -129,7 +129,8 @@ final class RetentionActions {
             if (members < 1 || members > 16) {
                 throw new UserError("--scarce-members must be a number from 1 to 16");
             }
-            applyAndReport(client, AdminRequests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
+            applyAndReport(
+                    client, AdminRequests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
         }
     }
 

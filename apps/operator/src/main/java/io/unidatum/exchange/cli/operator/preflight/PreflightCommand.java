@@ -235,7 +235,10 @@ public final class PreflightCommand extends ClusterCommand
                     new RequiredPorts().tcp(host, accounts.get().port, "ACCOUNTS_PORT"));
         }
         if (parts.contains(HostProcess.VAULT)) {
-            check.run(HostProcess.VAULT, at + vault.get().port, new RequiredPorts().tcp(host, vault.get().port, "VAULT_PORT"));
+            check.run(
+                    HostProcess.VAULT,
+                    at + vault.get().port,
+                    new RequiredPorts().tcp(host, vault.get().port, "VAULT_PORT"));
         }
         if (parts.contains(HostProcess.GATE)) {
             check.run(
@@ -286,7 +289,8 @@ public final class PreflightCommand extends ClusterCommand
         if (parts.contains(HostProcess.ACCOUNTS)) {
             check.key(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
         }
-        if ((parts.contains(HostProcess.GATE) || parts.contains(HostProcess.LEDGER) && ledger.settlement.gateUrl != null)
+        if ((parts.contains(HostProcess.GATE)
+                        || parts.contains(HostProcess.LEDGER) && ledger.settlement.gateUrl != null)
                 && gateSecret.secret == null) {
             check.text(data.resolve(gateSecret.secretFile), "DECOIN_GATE_SECRET_FILE");
         }
