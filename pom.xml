@@ -29,6 +29,7 @@
     <module>tools/decoin-devnet</module>
     <module>tools/ethereum-devnet</module>
     <module>libraries/networks</module>
+    <module>tools/driver</module>
     <module>tests/support</module>
     <module>tests/cluster</module>
     <module>tests/networks</module>
@@ -318,6 +319,11 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>test-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>driver</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
+      <artifactId>driver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
       <artifactId>aeron-patch</artifactId>
     </dependency>
     <dependency>

@@ -66,6 +66,18 @@ class DependencyDirectionTest {
             .resideInAPackage(ROOT + "drills..");
 
     @ArchTest
+    static final ArchRule DRIVER_USES_NO_OTHER_MODULE = usesOnly("driver");
+
+    @ArchTest
+    static final ArchRule DRIVER_IS_FOR_TESTS_AND_DEVELOPMENT_TOOLS = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    packages("driver", "drills", "benchmarks", "fixtures", "cli.demo", "cli.replay", "cli.rest"))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "driver..");
+
+    @ArchTest
     static final ArchRule SIMULATOR_IS_NOBODYS_DEPENDENCY = noClasses()
             .that()
             .resideOutsideOfPackage(ROOT + "simulator..")

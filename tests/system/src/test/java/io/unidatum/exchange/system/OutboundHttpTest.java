@@ -27,7 +27,7 @@ class OutboundHttpTest {
 
     /** Load generators, drills and test support, which are not part of a production installation. */
     private static final String[] DEVELOPMENT_TOOLS = {
-        "..cli.demo..", "..cli.rest..", "..drills..", "..anvil..", "..simulator.."
+        "..cli.demo..", "..cli.rest..", "..driver..", "..drills..", "..anvil..", "..simulator.."
     };
 
     @ArchTest
