@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 
 /** Checks that subscribers received every book update. This also detects a gateway that silently stops sending. */
 final class FeedJudge {
-    private final List<FollowedBook> books;
+    private final List<ReceivedUpdates> books;
     private final Duration timeout;
 
     /** Creates a check that waits up to {@code timeout} for an update to arrive. */
-    FeedJudge(final List<FollowedBook> books, final Duration timeout) {
+    FeedJudge(final List<ReceivedUpdates> books, final Duration timeout) {
         this.books = List.copyOf(books);
         this.timeout = timeout;
     }
@@ -23,8 +23,8 @@ final class FeedJudge {
      * @throws IllegalStateException on timeout; the message names the subscriber.
      */
     void awaitUpdates(final String after) {
-        books.forEach(FollowedBook::resetUpdateCount);
-        for (final FollowedBook book : books) {
+        books.forEach(ReceivedUpdates::resetUpdateCount);
+        for (final ReceivedUpdates book : books) {
             Await.until(book.subscriber() + " is sent updates after " + after, timeout, () -> book.laterUpdates() > 0);
         }
     }
@@ -32,7 +32,7 @@ final class FeedJudge {
     /** Checks that every subscriber reaches sequence {@code last} without gaps. The load must have stopped. */
     void judge(final long last, final Verdict verdict) {
         final List<String> wrong = new ArrayList<>();
-        for (final FollowedBook book : books) {
+        for (final ReceivedUpdates book : books) {
             try {
                 Await.until("it comes to " + last, timeout, () -> book.sequence() >= last);
             } catch (final IllegalStateException ex) {
@@ -45,7 +45,7 @@ final class FeedJudge {
         }
         verdict.check(
                 "WebSocket subscribers received every book update up to " + last + ", and nothing twice ("
-                        + books.stream().map(FollowedBook::toString).collect(Collectors.joining("; ")) + ")",
+                        + books.stream().map(ReceivedUpdates::toString).collect(Collectors.joining("; ")) + ")",
                 wrong);
     }
 }

@@ -75,13 +75,13 @@ public final class FeedWitness implements AutoCloseable {
     /** One WebSocket subscription. The listener methods are never called concurrently. */
     private final class Subscriber implements WebSocket.Listener {
         private final int port;
-        private final FollowedBook book;
+        private final ReceivedUpdates book;
         private final StringBuilder partial = new StringBuilder();
         private volatile WebSocket socket;
 
         Subscriber(final int port) {
             this.port = port;
-            book = new FollowedBook("the subscriber of port " + port);
+            book = new ReceivedUpdates("the subscriber of port " + port);
         }
 
         void connect() {

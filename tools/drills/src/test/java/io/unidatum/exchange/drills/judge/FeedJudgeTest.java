@@ -13,22 +13,22 @@ class FeedJudgeTest {
     private static final String UPDATE =
             "{\"snapshot\":false,\"previous_sequence\":%d,\"sequence\":%d,\"bids\":[],\"asks\":[]}";
 
-    private final FollowedBook first = new FollowedBook("the first");
-    private final FollowedBook second = new FollowedBook("the second");
+    private final ReceivedUpdates first = new ReceivedUpdates("the first");
+    private final ReceivedUpdates second = new ReceivedUpdates("the second");
     private final FeedJudge judge = new FeedJudge(List.of(first, second), Duration.ZERO);
     private final Verdict verdict = new Verdict();
 
-    private static void snapshot(final FollowedBook book, final long sequence) {
+    private static void snapshot(final ReceivedUpdates book, final long sequence) {
         book.take(SNAPSHOT.formatted(sequence));
     }
 
-    private static void update(final FollowedBook book, final long previous, final long sequence) {
+    private static void update(final ReceivedUpdates book, final long previous, final long sequence) {
         book.take(UPDATE.formatted(previous, sequence));
     }
 
     @Test
     void shouldPassWhenAllSubscribersReceiveAllUpdates() {
-        for (final FollowedBook book : List.of(first, second)) {
+        for (final ReceivedUpdates book : List.of(first, second)) {
             snapshot(book, 5);
             update(book, 5, 7);
             book.cutOff();

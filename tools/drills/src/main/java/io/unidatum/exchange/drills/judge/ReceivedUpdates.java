@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks one subscriber's updates of one book, and checks that their sequences are contiguous. Thread safe. */
-final class FollowedBook {
+final class ReceivedUpdates {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int NONE = -1;
 
@@ -18,7 +18,7 @@ final class FollowedBook {
     private long snapshots;
     private long updatesBefore;
 
-    FollowedBook(final String subscriber) {
+    ReceivedUpdates(final String subscriber) {
         this.subscriber = subscriber;
     }
 
