@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.network.proof.Statement;
 import io.unidatum.exchange.runtime.Ed25519Key;

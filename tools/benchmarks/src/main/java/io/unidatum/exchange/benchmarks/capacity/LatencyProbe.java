@@ -2,7 +2,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.UncheckedIOException;

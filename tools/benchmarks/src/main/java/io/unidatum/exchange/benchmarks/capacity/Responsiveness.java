@@ -1,7 +1,7 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;

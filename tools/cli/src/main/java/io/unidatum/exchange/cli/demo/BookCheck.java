@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.rest.MarketStream;
 import io.unidatum.exchange.cli.rest.PublicBook;
 import io.unidatum.exchange.cli.rest.RestClient;
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

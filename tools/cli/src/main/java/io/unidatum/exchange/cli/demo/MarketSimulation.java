@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.rest.RestClient;
-import io.unidatum.exchange.cli.rest.RestRequest;
-import io.unidatum.exchange.cli.rest.RestResponse;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import java.io.PrintWriter;
 import java.util.Queue;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.List;
 import java.util.Random;

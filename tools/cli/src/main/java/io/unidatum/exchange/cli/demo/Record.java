@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.rest.RestRequest;
-import io.unidatum.exchange.cli.rest.RestResponse;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

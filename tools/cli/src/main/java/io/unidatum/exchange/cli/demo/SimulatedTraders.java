@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.demo;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.RestClient;
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.runtime.Daemons;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.replay;
 
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 
 /**
  * The exchange request for one recorded message.

@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.replay;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.OrderedRestClient;
-import io.unidatum.exchange.cli.rest.RestRequest;
-import io.unidatum.exchange.cli.rest.RestResponse;
 import io.unidatum.exchange.cli.rest.TopOfBook;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayDeque;

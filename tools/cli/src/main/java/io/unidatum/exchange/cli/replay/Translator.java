@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.replay;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.rest.BookLevel;
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.ArrayList;
 import java.util.HashMap;

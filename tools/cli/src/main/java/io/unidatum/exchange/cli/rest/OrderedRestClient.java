@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.rest;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,6 +2,8 @@ package io.unidatum.exchange.cli.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import java.time.Duration;

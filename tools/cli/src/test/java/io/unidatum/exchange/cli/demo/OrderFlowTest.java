@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.unidatum.exchange.cli.rest.RestRequest;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.cli.rest.RestRequest;
-import io.unidatum.exchange.cli.rest.RestResponse;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.rest;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.driver.RestResponse;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

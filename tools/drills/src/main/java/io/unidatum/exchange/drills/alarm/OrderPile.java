@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.client.binary.GatewayAddress;
+import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 
 /**

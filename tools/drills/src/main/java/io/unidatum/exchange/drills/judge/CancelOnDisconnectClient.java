@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;

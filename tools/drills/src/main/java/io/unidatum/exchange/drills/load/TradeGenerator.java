@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.load;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.Trader;
+import io.unidatum.exchange.driver.Trader;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Random;

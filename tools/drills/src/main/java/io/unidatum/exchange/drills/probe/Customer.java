@@ -3,7 +3,7 @@ package io.unidatum.exchange.drills.probe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.ApiKey;
-import io.unidatum.exchange.drills.exchange.Trader.Response;
+import io.unidatum.exchange.driver.Trader.Response;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.math.BigDecimal;

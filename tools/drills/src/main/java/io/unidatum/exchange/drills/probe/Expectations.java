@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.probe;
 
-import io.unidatum.exchange.drills.exchange.Trader.Response;
+import io.unidatum.exchange.driver.Trader.Response;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

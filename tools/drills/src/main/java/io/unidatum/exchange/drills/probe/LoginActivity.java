@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.drills.exchange.Trader.Response;
+import io.unidatum.exchange.driver.Trader.Response;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.ApiKey;
-import io.unidatum.exchange.drills.exchange.Trader.Response;
+import io.unidatum.exchange.driver.Trader.Response;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.rest;
+package io.unidatum.exchange.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.drills.exchange;
+package io.unidatum.exchange.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
