@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestDriver;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.fixtures.web.ApiDescription;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Set;
@@ -269,18 +269,13 @@ final class EveryOperation {
 
     private HttpResponse<String> send(final long account, final String method, final String path, final String body)
             throws IOException, InterruptedException {
-        final HttpRequest.BodyPublisher publisher =
-                body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body);
-        final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(
-                        "http://" + exchange.host() + ":" + exchange.ports().rest(0) + path))
-                .timeout(SOON)
-                .header("X-Test-Account", Long.toString(account))
-                .method(method, publisher);
+        RestRequest request = RestRequest.of(method, path, body == null ? "" : body).as(account);
         if (session != null) {
-            request.header("X-Session-Account", session).header("Cookie", cookie);
+            request = request.with("X-Session-Account", session).with("Cookie", cookie);
         }
+        final int port = exchange.ports().rest(0);
         final HttpResponse<String> response =
-                exchange.http().send(request.build(), HttpResponse.BodyHandlers.ofString());
+                new RestDriver(exchange.http(), exchange.host(), port, SOON).callRaw(request);
         response.headers().firstValue("Set-Cookie").ifPresent(set -> cookie = set.replaceFirst(";.*", ""));
         return response;
     }

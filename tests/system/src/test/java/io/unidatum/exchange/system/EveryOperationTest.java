@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class EveryOperationTest {
     void shouldAnswerEveryOperationAsItIsDescribed(final RunningExchange exchange) throws Exception {
         exchange.trader(1002).place(Trader.limit("DEC/BTC", "sell", "1", "0.0017"));
         final Trader buyer = exchange.trader(1001);
-        final Trader.Response buy = buyer.place(Trader.limit("DEC/BTC", "buy", "1", "0.0017"));
+        final RestResponse buy = buyer.place(Trader.limit("DEC/BTC", "buy", "1", "0.0017"));
         assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
         final String tradeId = buy.body().at("/fills/0/trade_id").asText();
         Await.until(

@@ -7,6 +7,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class HealthTest {
                     .asBoolean(true));
             // At first, orders wait for a new leader and fail with 504 (in doubt). Later ones fail with 503.
             Await.until("orders are refused with 503", TIMEOUT, () -> {
-                final Trader.Response answer = order();
+                final RestResponse answer = order();
                 assertThat(answer.status()).as(answer.toString()).isIn(503, 504);
                 return answer.status() == 503 && answer.errorCode().equals("NO_LEADER");
             });
@@ -75,7 +76,7 @@ class HealthTest {
         assertThat(order().status()).isEqualTo(201);
     }
 
-    private Trader.Response order() {
+    private RestResponse order() {
         return exchange.trader(1003).place(Trader.limit("DEC/USD", "buy", "1", "1"));
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.network.proof.Statement;
@@ -65,7 +66,7 @@ class ProofOfReservesTest {
     @BeforeAll
     static void awaitAProof(final RunningExchange shared) {
         exchange = shared;
-        final Trader.Response order = exchange.trader(ACCOUNT).place(Trader.limit("BTC/USD", "sell", "2", "900000"));
+        final RestResponse order = exchange.trader(ACCOUNT).place(Trader.limit("BTC/USD", "sell", "2", "900000"));
         assertThat(order.status()).as(order.toString()).isEqualTo(201);
         final long sequence = Long.parseLong(order.text("sequence"));
         proof = await(OWN, found -> Long.parseLong(field(found, "sequence")) >= sequence);
@@ -254,7 +255,7 @@ class ProofOfReservesTest {
     }
 
     private static JsonNode await(final String path, final Predicate<JsonNode> condition) {
-        final AtomicReference<Trader.Response> answer = new AtomicReference<>();
+        final AtomicReference<RestResponse> answer = new AtomicReference<>();
         Await.until(path, SOON, () -> {
             answer.set(exchange.trader(ACCOUNT).get(path));
             return answer.get().status() == 200 && condition.test(answer.get().body());

@@ -3,6 +3,7 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,10 +49,10 @@ class RestartTest {
                 .isEqualTo("|100x6 ");
         assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
                 .isEqualTo(balances);
-        final Trader.Response history = exchange.trader(BUYER).get("/api/v1/orders/" + buyId);
+        final RestResponse history = exchange.trader(BUYER).get("/api/v1/orders/" + buyId);
         assertThat(history.status()).isEqualTo(200);
         assertThat(history.text("status")).isEqualTo("filled");
-        final Trader.Response cancel = seller.cancel(restingId);
+        final RestResponse cancel = seller.cancel(restingId);
         assertThat(cancel.status()).as(cancel.toString()).isEqualTo(200);
         assertThat(cancel.text("status")).isEqualTo("cancelled");
     }
@@ -60,7 +61,7 @@ class RestartTest {
     void shouldTakeASnapshotAndStartFromIt() {
         exchange.run(0, "admin", "snapshot");
         final Trader seller = exchange.trader(SELLER);
-        final Trader.Response order = seller.place(Trader.limit("BTC/ETH", "sell", "3", "105"));
+        final RestResponse order = seller.place(Trader.limit("BTC/ETH", "sell", "3", "105"));
         assertThat(order.status()).isEqualTo(201);
         final String balances =
                 seller.get("/api/v1/account/balance").body().path("balances").toString();

@@ -15,6 +15,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
@@ -58,12 +59,12 @@ class WholeSystemTest {
 
             final Trader seller = exchange.trader(1007);
             final Trader buyer = exchange.trader(1008);
-            final Trader.Response sell = seller.place(Trader.limit("DEC/ETH", "sell", "10", "100.00"));
+            final RestResponse sell = seller.place(Trader.limit("DEC/ETH", "sell", "10", "100.00"));
             assertThat(sell.status()).as(sell.toString()).isEqualTo(201);
             assertThat(sell.text("status")).isEqualTo("new");
             restingId = sell.text("order_id");
 
-            final Trader.Response buy = buyer.place(Trader.limit("DEC/ETH", "buy", "4", "101"));
+            final RestResponse buy = buyer.place(Trader.limit("DEC/ETH", "buy", "4", "101"));
             assertThat(buy.status()).as(buy.toString()).isEqualTo(201);
             final String buyId = buy.text("order_id");
             assertThat(buy.text("status")).isEqualTo("filled");
@@ -74,7 +75,7 @@ class WholeSystemTest {
             assertThat(fill.path("role").asText()).isEqualTo("taker");
             final String tradeId = fill.path("trade_id").asText();
 
-            final Trader.Response resting = seller.get("/api/v1/orders/" + restingId);
+            final RestResponse resting = seller.get("/api/v1/orders/" + restingId);
             assertThat(resting.text("status")).isEqualTo("partially_filled");
             assertThat(resting.text("remaining_quantity")).isEqualTo("6");
 
@@ -152,7 +153,7 @@ class WholeSystemTest {
         final String sub = exchange.run(0, "admin", "sub-account", "1095", "desk")
                 .replaceFirst("(?s).*Sub-account ([0-9]+) .*", "$1");
         final Trader master = exchange.trader(1095);
-        final Trader.Response transfer = master.post(
+        final RestResponse transfer = master.post(
                 "/api/v1/account/transfers",
                 JsonNodeFactory.instance
                         .objectNode()
@@ -164,7 +165,7 @@ class WholeSystemTest {
         assertThat(transfer.status()).as(transfer.toString()).isEqualTo(201);
         assertThat(master.place(Trader.limit("ETH/DEC", "sell", "10", "100")).status())
                 .isEqualTo(201);
-        final Trader.Response buy = exchange.trader(1096).place(Trader.limit("ETH/DEC", "buy", "10", "100"));
+        final RestResponse buy = exchange.trader(1096).place(Trader.limit("ETH/DEC", "buy", "10", "100"));
         assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
 
         awaitSettled(Long.parseLong(buy.text("sequence")));
@@ -198,7 +199,7 @@ class WholeSystemTest {
     @Order(3)
     void shouldRefuseInvalidRequestsWithAReason() {
         final Trader trader = exchange.trader(1003);
-        final Trader.Response poor = trader.place(Trader.limit("BTC/USD", "buy", "2000", "60000"));
+        final RestResponse poor = trader.place(Trader.limit("BTC/USD", "buy", "2000", "60000"));
         assertThat(poor.status()).isEqualTo(422);
         assertThat(poor.errorCode()).isEqualTo("INSUFFICIENT_BALANCE");
         assertThat(trader.place(Trader.limit("DEC/USD", "buy", "1", "100.00001"))

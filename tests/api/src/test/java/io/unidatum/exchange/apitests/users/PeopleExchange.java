@@ -11,6 +11,7 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
@@ -18,13 +19,11 @@ import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.web.Brand;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -202,12 +201,7 @@ abstract class PeopleExchange {
 
         RestClient.Response send(final String method, final String path, final String body) {
             final String timestamp = Long.toString(System.currentTimeMillis());
-            final byte[] text = String.join("\n", timestamp, method, path, body).getBytes(StandardCharsets.US_ASCII);
-            return new RestClient(PORT)
-                    .with("X-API-Key", key)
-                    .with("X-Timestamp", timestamp)
-                    .with("X-Signature", HexFormat.of().formatHex(Hmac.of(secret, text)))
-                    .send(method, path, body);
+            return new RestClient(PORT).send(RestRequest.of(method, path, body).signed(key, secret, timestamp));
         }
     }
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Unchecked;
@@ -59,7 +60,7 @@ final class LatencyProbe implements AutoCloseable {
 
     private boolean place() {
         try {
-            final Trader.Response response =
+            final RestResponse response =
                     trader.place(Trader.limit("BTC/USD", "buy", "0.001", "1").put("time_in_force", "IOC"));
             if (response.status() == 201) {
                 return true;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -67,7 +68,7 @@ record Overload(
     /** Places orders for one firm until it is refused, and returns their ids. */
     private List<String> takeShare() {
         final List<String> orders = new ArrayList<>();
-        Trader.Response response = exchange.trader(1001).place(bid());
+        RestResponse response = exchange.trader(1001).place(bid());
         while (response.status() == 201 && orders.size() <= limits.share(Resource.ORDERS)) {
             orders.add(response.text("order_id"));
             response = exchange.trader(1001).place(bid());

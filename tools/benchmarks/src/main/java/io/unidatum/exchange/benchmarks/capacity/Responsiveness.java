@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
@@ -27,14 +28,14 @@ final class Responsiveness {
         IntStream.range(0, WARM_UP_ORDERS).forEach(i -> order(exchange, i));
         results.figure(ORDER, medianMs(ORDERS, i -> order(exchange, i)), "ms");
         results.figure(HALT, medianMs(HALTS, i -> exchange.run(0, "admin", "halt", "ETH/USD")), "ms");
-        final Trader.Response response = exchange.trader(1001).place(Trader.limit("ETH/USD", "buy", "1", "1"));
+        final RestResponse response = exchange.trader(1001).place(Trader.limit("ETH/USD", "buy", "1", "1"));
         results.expect("the halt takes effect", "INSTRUMENT_HALTED", response.errorCode());
     }
 
     private static void order(final RunningExchange exchange, final int index) {
         // The accounts swap sides after each trade, so that neither runs out of funds.
         final String side = (index + index / 2) % 2 == 0 ? "sell" : "buy";
-        final Trader.Response response =
+        final RestResponse response =
                 exchange.trader(1001 + index % 2).place(Trader.limit("BTC/USD", side, "0.001", "100"));
         if (response.status() != 201) {
             throw new IllegalStateException("an order was refused: " + response);

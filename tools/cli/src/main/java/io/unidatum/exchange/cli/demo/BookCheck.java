@@ -3,8 +3,8 @@ package io.unidatum.exchange.cli.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.rest.MarketStream;
 import io.unidatum.exchange.cli.rest.PublicBook;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ final class BookCheck {
     }
 
     /** Compares each symbol's WebSocket and REST books once both are at the same sequence. */
-    CheckResult run(final RestClient rest, final MarketStream stream, final List<String> symbols) {
+    CheckResult run(final VertxRestDriver rest, final MarketStream stream, final List<String> symbols) {
         final List<String> problems = new ArrayList<>();
         int levels = 0;
         for (final String symbol : symbols) {

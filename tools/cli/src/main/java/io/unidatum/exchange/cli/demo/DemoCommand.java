@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.TestTraders;
 import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
@@ -14,6 +13,7 @@ import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
         final long[] accounts =
                 LongStream.range(FIRST_ACCOUNT, FIRST_ACCOUNT + ACCOUNTS).toArray();
         final BookCheck books = new BookCheck();
-        try (RestClient rest = new RestClient(host, gateway.ctx.restPort, CONNECTIONS)) {
+        try (VertxRestDriver rest = VertxRestDriver.pooled(host, gateway.ctx.restPort, CONNECTIONS, UserError::new)) {
             TestTraders.requireTestAccounts(rest);
             try (LedgerDatabase database = LedgerDatabase.connect(postgres, data);
                     MarketStream stream = MarketStream.connect(host, gateway.ctx.webSocketPort, books::onMessage)) {
@@ -122,7 +122,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
     }
 
     /** Opens the connections in advance, so that connection set-up does not count as order latency. */
-    private static void warmUp(final RestClient rest) {
+    private static void warmUp(final VertxRestDriver rest) {
         final List<CompletableFuture<RestResponse>> responses = new ArrayList<>();
         for (int i = 0; i < 4 * CONNECTIONS; i++) {
             responses.add(rest.send(RestRequest.get("/api/v1/market/symbols", 0)));
@@ -130,7 +130,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
         CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new)).join();
     }
 
-    private static List<DemoInstrument> instruments(final RestClient rest) {
+    private static List<DemoInstrument> instruments(final VertxRestDriver rest) {
         final List<DemoInstrument> instruments = new ArrayList<>();
         for (final JsonNode json : rest.get("/api/v1/market/symbols", 0).path("symbols")) {
             final String path = RestRequest.pathOf(json.path("symbol").asText());
@@ -145,7 +145,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
     }
 
     /** Returns the journal sequence after the last cancel. */
-    private static long sequence(final RestClient rest, final long[] accounts) {
+    private static long sequence(final VertxRestDriver rest, final long[] accounts) {
         long sequence = 0;
         for (final long account : accounts) {
             sequence = Math.max(

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.demo.LedgerDatabase.OrderRow;
 import io.unidatum.exchange.cli.demo.Record.Acknowledged;
-import io.unidatum.exchange.cli.rest.RestClient;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class LedgerCheck {
 
     private LedgerCheck() {}
 
-    static List<CheckResult> run(final LedgerDatabase database, final RestClient rest, final Record record)
+    static List<CheckResult> run(final LedgerDatabase database, final VertxRestDriver rest, final Record record)
             throws SQLException {
         final Map<String, Acknowledged> acknowledged = record.acknowledged();
         final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
@@ -64,7 +64,7 @@ final class LedgerCheck {
     }
 
     private static CheckResult outcomes(
-            final RestClient rest, final Map<String, Acknowledged> acknowledged, final Map<String, OrderRow> rows) {
+            final VertxRestDriver rest, final Map<String, Acknowledged> acknowledged, final Map<String, OrderRow> rows) {
         final List<String> problems = new ArrayList<>();
         final Map<Long, Long> firstIds = new TreeMap<>();
         acknowledged

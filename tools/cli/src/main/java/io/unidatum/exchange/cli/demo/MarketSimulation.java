@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import java.io.PrintWriter;
 import java.util.Queue;
 import java.util.Random;
@@ -26,14 +26,14 @@ final class MarketSimulation {
     private final Queue<Record.Acknowledged> resting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger restingCount = new AtomicInteger();
     private final AtomicInteger cancelsOpen = new AtomicInteger();
-    private final RestClient rest;
+    private final VertxRestDriver rest;
     private final OrderFlow flow;
     private final Record record;
     private final Random random;
     private final PrintWriter out;
 
     MarketSimulation(
-            final RestClient rest,
+            final VertxRestDriver rest,
             final OrderFlow flow,
             final Record record,
             final Random random,

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.demo;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.runtime.Daemons;
 import java.time.Duration;
 import java.util.List;
@@ -73,8 +73,8 @@ public final class SimulatedTraders implements AutoCloseable {
     }
 
     private void run() {
-        final List<RestClient> gateways = ports.stream()
-                .map(port -> new RestClient(host, port, CONNECTIONS))
+        final List<VertxRestDriver> gateways = ports.stream()
+                .map(port -> VertxRestDriver.pooled(host, port, CONNECTIONS, UserError::new))
                 .toList();
         try {
             tradeUntilClosed(gateways).call(new RestRequest("DELETE", "/api/v1/orders?all=true", MAKER, null, null));
@@ -83,12 +83,12 @@ public final class SimulatedTraders implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         } finally {
-            gateways.forEach(RestClient::close);
+            gateways.forEach(VertxRestDriver::close);
         }
     }
 
     /** Trades until this object is closed, and returns the client of the gateway that was last in use. */
-    private RestClient tradeUntilClosed(final List<RestClient> gateways) throws InterruptedException {
+    private VertxRestDriver tradeUntilClosed(final List<VertxRestDriver> gateways) throws InterruptedException {
         final TradingRounds rounds = new TradingRounds(new Random(), events);
         int gateway = 0;
         int failures = 0;

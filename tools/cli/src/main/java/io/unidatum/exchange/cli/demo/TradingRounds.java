@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,7 +46,7 @@ final class TradingRounds {
      *
      * @throws UserError if the exchange is unavailable.
      */
-    void play(final RestClient rest) {
+    void play(final VertxRestDriver rest) {
         // Renew the dead-man timer. If this process is killed, its quotes must not remain in a book that is no longer
         // labelled as simulated.
         final ObjectNode timer = JsonNodeFactory.instance.objectNode().put("timeout_ms", DEAD_MAN_TIMEOUT_MS);
@@ -75,7 +75,7 @@ final class TradingRounds {
     }
 
     private QuoteLadder quote(
-            final RestClient rest, final JsonNode market, final long baseBudget, final long quoteBudget) {
+            final VertxRestDriver rest, final JsonNode market, final long baseBudget, final long quoteBudget) {
         final String symbol = RestRequest.pathOf(market.path("symbol").asText());
         final JsonNode ticker = rest.get("/api/v1/market/" + symbol + "/ticker", 0);
         final QuoteLadder ladder = ladders.computeIfAbsent(symbol, key -> new QuoteLadder(market, ticker, random));
@@ -89,7 +89,7 @@ final class TradingRounds {
     }
 
     /** Returns whether the request was accepted. A reject is reported only once, because most recur in every round. */
-    private boolean send(final RestClient rest, final RestRequest request) {
+    private boolean send(final VertxRestDriver rest, final RestRequest request) {
         final RestResponse response = rest.call(request);
         if (response.isTransient()) {
             throw new UserError(response.error());
@@ -101,7 +101,7 @@ final class TradingRounds {
         return response.isOk();
     }
 
-    private static Map<String, Long> balances(final RestClient rest, final long account) {
+    private static Map<String, Long> balances(final VertxRestDriver rest, final long account) {
         final Map<String, Long> totals = new HashMap<>();
         for (final JsonNode balance :
                 rest.get("/api/v1/account/balance", account).path("balances")) {

@@ -4,15 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
-import io.unidatum.exchange.cli.rest.OrderedRestClient;
 import io.unidatum.exchange.cli.rest.PublicBook;
-import io.unidatum.exchange.cli.rest.RestClient;
 import io.unidatum.exchange.cli.rest.TestTraders;
 import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -97,8 +96,8 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
         final PrintWriter out = out();
         final String host = network.connectHost();
         final TopStream tops = new TopStream();
-        try (RestClient rest = new RestClient(host, gateway.ctx.restPort, 16);
-                OrderedRestClient ordered = OrderedRestClient.connect(host, gateway.ctx.restPort);
+        try (VertxRestDriver rest = VertxRestDriver.pooled(host, gateway.ctx.restPort, 16, UserError::new);
+                VertxRestDriver ordered = VertxRestDriver.ordered(host, gateway.ctx.restPort, UserError::new);
                 MarketStream stream = MarketStream.connect(host, gateway.ctx.webSocketPort, tops::onMessage)) {
             TestTraders.requireTestAccounts(rest);
             final ReplayedBook book = new ReplayedBook(emptyBook(rest, out));
@@ -139,7 +138,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
     }
 
     /** Cancels the test accounts' orders, waits for the book to be empty and returns its instrument sequence. */
-    private long emptyBook(final RestClient rest, final PrintWriter out) {
+    private long emptyBook(final VertxRestDriver rest, final PrintWriter out) {
         final int cancelled = TestTraders.cancelAll(rest, TestTraders.allAccounts(), symbol);
         if (cancelled > 0) {
             out.printf(
@@ -167,7 +166,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
     }
 
     /** Waits for market data to catch up. It lags the responses, so an earlier read could predate the cancels. */
-    private static void awaitMarketData(final RestClient rest, final long deadlineNs) {
+    private static void awaitMarketData(final VertxRestDriver rest, final long deadlineNs) {
         final long wanted = rest.call(RestRequest.get("/health", 0))
                 .body()
                 .at("/components/gateway/read_model/sequence")
@@ -186,7 +185,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
 
     /** Compares the published book with the one derived from responses. Returns the problem, or an empty string. */
     private String problem(
-            final RestClient rest, final ReplayedBook book, final TopStream tops, final MarketStream stream) {
+            final VertxRestDriver rest, final ReplayedBook book, final TopStream tops, final MarketStream stream) {
         final long deadlineNs = System.nanoTime() + SETTLE_NS;
         final PublicBook published = new PublicBook();
         while (System.nanoTime() - deadlineNs < 0) {

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.replay;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.rest.OrderedRestClient;
 import io.unidatum.exchange.cli.rest.TopOfBook;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ final class Replayer {
 
     private final Queue<Sent> inFlight = new ArrayDeque<>();
     private final ReplayOptions options;
-    private final OrderedRestClient client;
+    private final VertxRestDriver client;
     private final Translator translator;
     private final ReplayedBook book;
     private final TopStream stream;
@@ -48,7 +48,7 @@ final class Replayer {
 
     Replayer(
             final ReplayOptions options,
-            final OrderedRestClient client,
+            final VertxRestDriver client,
             final Translator translator,
             final ReplayedBook book,
             final TopStream stream,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.driver.EventLoops;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -42,7 +43,7 @@ public final class MarketStream implements AutoCloseable {
      * @throws UserError if the gateway cannot be reached.
      */
     public static MarketStream connect(final String host, final int port, final Consumer<JsonNode> handler) {
-        final Vertx vertx = RestClient.newVertx();
+        final Vertx vertx = EventLoops.newVertx();
         final WebSocketClient client = vertx.createWebSocketClient(
                 new WebSocketClientOptions().setMaxFrameSize(MAX_MESSAGE).setMaxMessageSize(MAX_MESSAGE));
         try {
@@ -60,9 +61,9 @@ public final class MarketStream implements AutoCloseable {
             socket.closeHandler(ignored -> stream.onClose());
             return stream;
         } catch (final CompletionException ex) {
-            RestClient.closeQuietly(vertx);
+            EventLoops.close(vertx);
             throw new UserError("the exchange's WebSocket cannot be reached at ws://" + host + ":" + port + " ("
-                    + RestClient.reason(ex.getCause())
+                    + EventLoops.reason(ex.getCause())
                     + "): start it with 'exchange run', or set BIND_HOST and WS_PORT");
         }
     }
@@ -87,7 +88,7 @@ public final class MarketStream implements AutoCloseable {
     public void close() {
         closing = true;
         client.close();
-        RestClient.closeQuietly(vertx);
+        EventLoops.close(vertx);
     }
 
     private void onClose() {

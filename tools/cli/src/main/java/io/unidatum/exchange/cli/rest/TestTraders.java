@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class TestTraders {
      *
      * @throws UserError if they cannot.
      */
-    public static void requireTestAccounts(final RestClient rest) {
+    public static void requireTestAccounts(final VertxRestDriver rest) {
         final RestResponse response = rest.call(RestRequest.get("/health", 0));
         final GatewayHealth health = HealthJson.readOrEmpty(response.body(), GatewayHealth.class);
         if (!health.acceptingOrders()) {
@@ -52,11 +53,11 @@ public final class TestTraders {
      * @return how many were cancelled.
      * @throws UserError if an order cannot be cancelled, or an account still has open orders after two minutes.
      */
-    public static int cancelAll(final RestClient rest, final long[] accounts, final String symbol) {
+    public static int cancelAll(final VertxRestDriver rest, final long[] accounts, final String symbol) {
         return cancelAll(rest, accounts, symbol, CANCEL_TIMEOUT);
     }
 
-    static int cancelAll(final RestClient rest, final long[] accounts, final String symbol, final Duration timeout) {
+    static int cancelAll(final VertxRestDriver rest, final long[] accounts, final String symbol, final Duration timeout) {
         int cancelled = 0;
         for (final long account : accounts) {
             final long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -73,7 +74,7 @@ public final class TestTraders {
         return cancelled;
     }
 
-    private static int cancelPage(final RestClient rest, final long account, final String symbol) {
+    private static int cancelPage(final VertxRestDriver rest, final long account, final String symbol) {
         final String filter = symbol == null ? "" : "&symbol=" + RestRequest.escape(symbol);
         final JsonNode page = rest.get("/api/v1/orders?status=open&limit=" + PAGE + filter, account);
         final JsonNode orders = page.isArray() ? page : page.path("orders");

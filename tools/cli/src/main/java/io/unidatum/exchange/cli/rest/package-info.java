@@ -1,6 +1,6 @@
 /**
- * REST and WebSocket market data clients, for the commands that act as traders.
+ * What the commands that act as traders add to the driver.
  *
- * <p>Start with {@link io.unidatum.exchange.cli.rest.RestClient}.
+ * <p>Start with {@link io.unidatum.exchange.cli.rest.TestTraders}.
  */
 package io.unidatum.exchange.cli.rest;

@@ -7,9 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.ExchangeRig;
-import io.unidatum.exchange.cli.rest.RestClient;
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,14 +29,14 @@ class SimulatedTradersTest {
     private static final List<String> SYMBOLS = List.of("DEC-USD", "BTC-USD", "ETH-USD", "DEC-BTC");
 
     private static ExchangeRig exchange;
-    private static RestClient rest;
+    private static VertxRestDriver rest;
 
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @BeforeAll
     static void start(@TempDir final Path folder) throws IOException {
         exchange = new ExchangeRig(folder);
-        rest = new RestClient(HOST, exchange.restPort(), 1);
+        rest = VertxRestDriver.pooled(HOST, exchange.restPort(), 1, UserError::new);
         for (final String symbol : SYMBOLS) {
             await().until(() -> rest.call(RestRequest.get("/api/v1/market/" + symbol + "/ticker", 0))
                     .isOk());

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.ExchangeRig;
-import io.unidatum.exchange.cli.rest.RestClient;
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class ReplayCommandTest {
     @BeforeAll
     static void start() throws IOException {
         exchange = new ExchangeRig(folder);
-        try (RestClient rest = new RestClient("127.0.0.1", exchange.restPort(), 1)) {
+        try (VertxRestDriver rest = VertxRestDriver.pooled("127.0.0.1", exchange.restPort(), 1, UserError::new)) {
             await("market data").until(() -> rest.call(RestRequest.get("/api/v1/market/DEC-USD/orderbook", 0))
                     .isOk());
         }
@@ -85,7 +86,7 @@ class ReplayCommandTest {
 
     @Test
     void reportsAndCancelsTheOpenOrdersOfTestAccounts() throws IOException {
-        try (RestClient rest = new RestClient("127.0.0.1", exchange.restPort(), 1)) {
+        try (VertxRestDriver rest = VertxRestDriver.pooled("127.0.0.1", exchange.restPort(), 1, UserError::new)) {
             final ObjectNode order = JsonNodeFactory.instance
                     .objectNode()
                     .put("symbol", "DEC/USD")

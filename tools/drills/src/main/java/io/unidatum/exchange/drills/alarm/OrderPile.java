@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,15 +34,15 @@ final class OrderPile {
     void place() throws Exception {
         final ObjectNode batch = OrderFlood.batch(Trader.limit("DEC/USD", "buy", "0.1", "50"));
         final String name = "pile-" + System.nanoTime() + "-";
-        final List<Callable<Trader.Response>> requests = new ArrayList<>();
+        final List<Callable<RestResponse>> requests = new ArrayList<>();
         for (int i = 0; i < orders / OrderFlood.BATCH; i++) {
             final String key = name + i;
             requests.add(() -> send(batch, key));
         }
         final ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
         try {
-            for (final Future<Trader.Response> request : clients.invokeAll(requests)) {
-                final Trader.Response response = request.get();
+            for (final Future<RestResponse> request : clients.invokeAll(requests)) {
+                final RestResponse response = request.get();
                 if (response.status() != OK) {
                     throw new IllegalStateException("orders are refused: " + response);
                 }
@@ -52,8 +53,8 @@ final class OrderPile {
     }
 
     /** Backs off at the gateway's rate limit, which a fast machine reaches. */
-    private Trader.Response send(final ObjectNode batch, final String key) {
-        final AtomicReference<Trader.Response> response = new AtomicReference<>();
+    private RestResponse send(final ObjectNode batch, final String key) {
+        final AtomicReference<RestResponse> response = new AtomicReference<>();
         Await.until("the gateway's rate limit admits a batch", TIMEOUT, () -> {
             response.set(trader.post("/api/v1/orders/batch", batch, key));
             return response.get().status() != TOO_MANY_REQUESTS;

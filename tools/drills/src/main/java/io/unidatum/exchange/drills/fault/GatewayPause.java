@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 
@@ -73,7 +74,7 @@ public final class GatewayPause implements Fault {
     }
 
     private boolean hasMarketData() {
-        final Trader.Response book = exchange.trader(ACCOUNT, copy).get("/api/v1/market/DEC-USD/orderbook");
+        final RestResponse book = exchange.trader(ACCOUNT, copy).get("/api/v1/market/DEC-USD/orderbook");
         return book.status() == OK && !book.body().path("stale").asBoolean();
     }
 }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.nio.file.Files;
@@ -112,16 +113,16 @@ public final class LowDisk implements Fault {
     }
 
     private boolean isTaken() {
-        final Trader.Response response = place();
+        final RestResponse response = place();
         return isAccepted(response)
                 && trader().cancel(response.text("order_id")).status() == OK;
     }
 
-    private Trader.Response place() {
+    private RestResponse place() {
         return trader().place(Trader.limit("DEC/USD", "buy", "1", "90"));
     }
 
-    private static boolean isAccepted(final Trader.Response response) {
+    private static boolean isAccepted(final RestResponse response) {
         return response.status() == OK || response.status() == CREATED;
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class NoMajority extends Kill {
         String wrong = null;
         try {
             Await.until("an order is refused", DETECTION_TIMEOUT, () -> {
-                final Trader.Response response =
+                final RestResponse response =
                         exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
                 last[0] = response.status() + " " + response.errorCode();
                 return response.status() == REFUSED && !response.errorCode().isEmpty();

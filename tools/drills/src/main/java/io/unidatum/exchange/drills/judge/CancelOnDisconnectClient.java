@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +72,7 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        final Trader.Response response = trader.get("/api/v1/orders/" + id);
+        final RestResponse response = trader.get("/api/v1/orders/" + id);
         if (response.status() == OK && !"disconnect".equals(response.text("cancel_reason")) && !mayBeGone) {
             proofs++;
             return Optional.empty();
@@ -139,7 +140,7 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
             }
             wasCutOff = false;
         }
-        final Trader.Response response = trader.place(Trader.limit("DEC/USD", "buy", "1", "80"), trader.account());
+        final RestResponse response = trader.place(Trader.limit("DEC/USD", "buy", "1", "80"), trader.account());
         synchronized (this) {
             orderId = response.text("order_id");
         }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.drills.history.RestResponses;
 import io.unidatum.exchange.drills.history.SeenOrder;
 import io.unidatum.exchange.drills.journal.Balance;
 import io.unidatum.exchange.drills.journal.JournalReplay;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ record GatewayJudge(RunningExchange exchange, Duration timeout) {
     private RecordedResponse fetch(final Trader trader, final Kind kind, final String path) {
         final JsonNode[] body = new JsonNode[1];
         Await.until("REST answers " + path, timeout, () -> {
-            final Trader.Response response = trader.get(path);
+            final RestResponse response = trader.get(path);
             body[0] = response.body();
             return response.status() == OK;
         });

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -139,7 +139,7 @@ public final class FundsLoad implements AutoCloseable {
     private void deposit(final long account) {
         String address = addresses.get(account);
         if (address == null) {
-            final Trader.Response response = exchange.trader(account).get("/api/v1/account/deposit-address?asset=DEC");
+            final RestResponse response = exchange.trader(account).get("/api/v1/account/deposit-address?asset=DEC");
             address = response.text("address");
             if (address.isEmpty()) {
                 refusals.merge("address: " + response.errorCode(), 1, Integer::sum);
@@ -177,7 +177,7 @@ public final class FundsLoad implements AutoCloseable {
             findWithdrawalInDoubt();
             return;
         }
-        final Trader.Response response =
+        final RestResponse response =
                 exchange.trader(unansweredAccount).post("/api/v1/account/withdrawals", unanswered, unansweredKey);
         if (response.status() == CREATED) {
             acknowledged(response.text("withdrawal_id"));
@@ -201,7 +201,7 @@ public final class FundsLoad implements AutoCloseable {
 
     /** Looks up the in-doubt withdrawal by its unique address. */
     private void findWithdrawalInDoubt() {
-        final Trader.Response response = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
+        final RestResponse response = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
         if (response.status() != OK) {
             return;
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.driver.RestResponse;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -44,8 +44,8 @@ public final class FundsRequests {
         retryUntilAccepted(() -> exchange.trader(account).post("/api/v1/account/withdrawals", body, address));
     }
 
-    private static Trader.Response retryUntilAccepted(final Supplier<Trader.Response> query) {
-        final AtomicReference<Trader.Response> response = new AtomicReference<>();
+    private static RestResponse retryUntilAccepted(final Supplier<RestResponse> query) {
+        final AtomicReference<RestResponse> response = new AtomicReference<>();
         final List<String> problems = Await.problems("a request is answered", TIMEOUT, () -> {
             try {
                 response.set(query.get());

@@ -7,13 +7,11 @@ import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.RecordedRequest;
 import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.RestResponses;
+import io.unidatum.exchange.driver.RestDriver;
+import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,17 +34,13 @@ final class RestLine implements Line {
     private static final int FIRST_SERVER_ERROR = 500;
     private static final int NOT_AVAILABLE = 503;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            // HTTP/2 would limit the client to 100 requests in flight.
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .build();
     private final String gateway;
-    private final String base;
+    private final RestDriver rest;
 
     RestLine(final String gateway, final String host, final int port) {
         this.gateway = gateway;
-        this.base = "http://" + host + ":" + port;
+        // HTTP/2 would limit the client to 100 requests in flight.
+        this.rest = new RestDriver(RestDriver.newHttp1Client(CONNECT_TIMEOUT), host, port, TIMEOUT);
     }
 
     @Override
@@ -71,7 +65,7 @@ final class RestLine implements Line {
 
     @Override
     public CompletableFuture<AttemptResult> send(final LoadCall call) {
-        return http.sendAsync(httpRequest(call), HttpResponse.BodyHandlers.ofByteArray())
+        return rest.sendRaw(restRequest(call))
                 .handle((response, failure) -> failure == null
                         ? reply(call.request().kind(), response.statusCode(), response.body())
                         : broken(failure));
@@ -82,21 +76,17 @@ final class RestLine implements Line {
         // The HTTP client closes when it is garbage collected.
     }
 
-    private HttpRequest httpRequest(final LoadCall call) {
+    private static RestRequest restRequest(final LoadCall call) {
         final RecordedRequest request = call.request();
-        final HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(base + path(request)))
-                .timeout(TIMEOUT)
-                .header("X-Test-Account", Long.toString(call.account()));
-        if (call.key() != null) {
-            builder.header("Idempotency-Key", call.key());
-        }
-        switch (request.kind()) {
-            case NEW -> builder.POST(body(request));
-            case AMEND -> builder.PUT(body(request));
-            case CANCEL -> builder.DELETE();
-            default -> builder.GET();
-        }
-        return builder.build();
+        final String path = path(request);
+        final RestRequest anonymous =
+                switch (request.kind()) {
+                    case NEW -> RestRequest.of("POST", path, body(request));
+                    case AMEND -> RestRequest.of("PUT", path, body(request));
+                    case CANCEL -> RestRequest.of("DELETE", path, null);
+                    default -> RestRequest.of("GET", path, null);
+                };
+        return anonymous.as(call.account()).withIdempotencyKey(call.key());
     }
 
     private static String path(final RecordedRequest request) {
@@ -119,7 +109,7 @@ final class RestLine implements Line {
         return request.minSequence() == 0 ? "" : joint + "min_sequence=" + request.minSequence();
     }
 
-    private static HttpRequest.BodyPublisher body(final RecordedRequest request) {
+    private static String body(final RecordedRequest request) {
         final ObjectNode json = MAPPER.createObjectNode();
         if (request.kind() == Kind.NEW) {
             json.put("symbol", request.symbol())
@@ -132,7 +122,7 @@ final class RestLine implements Line {
             json.put("price", Decimal8.format(request.price()));
         }
         json.put("quantity", Decimal8.format(request.quantity()));
-        return HttpRequest.BodyPublishers.ofString(json.toString());
+        return json.toString();
     }
 
     /** Classifies an HTTP response as accepted, rejected, refused or in doubt. */

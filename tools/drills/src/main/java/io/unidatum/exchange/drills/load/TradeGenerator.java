@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.load;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class TradeGenerator implements Runnable {
     /** Retries until the order is accepted. The idempotency key prevents duplicates. */
     private static void place(final Trader trader, final ObjectNode order, final String key) {
         Await.until("order " + key + " is taken", TIMEOUT, () -> {
-            final Trader.Response response;
+            final RestResponse response;
             try {
                 response = trader.post("/api/v1/orders", order, key);
             } catch (final UncheckedIOException ex) {

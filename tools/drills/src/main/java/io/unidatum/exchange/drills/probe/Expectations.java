@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.probe;
 
-import io.unidatum.exchange.driver.Trader.Response;
+import io.unidatum.exchange.driver.RestResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ final class Expectations {
     }
 
     /** Records the final response to a REST request, and throws unless it reports success. */
-    void onResponse(final String id, final Response response) {
+    void onResponse(final String id, final RestResponse response) {
         if (response.status() / 100 != 2) {
             onRefused(id);
             throw new IllegalStateException(response.toString());

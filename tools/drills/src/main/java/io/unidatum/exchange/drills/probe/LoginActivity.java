@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.driver.Trader.Response;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.RestResponse;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class LoginActivity implements Activity {
     @Override
     public void perform(final String id) throws IOException, InterruptedException {
         final ObjectNode credentials = RestApi.object().put("email", email).put("password", password);
-        final Response response = api.send(request(HttpMethod.POST, "/people/session", credentials), PATIENCE);
+        final RestResponse response = api.send(request(HttpMethod.POST, "/people/session", credentials), PATIENCE);
         if (!response.text("account").equals(account)) {
             violations.add(id + ": " + response);
             throw new IOException(response.toString());

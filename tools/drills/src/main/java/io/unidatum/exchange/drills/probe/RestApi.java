@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.ApiKey;
-import io.unidatum.exchange.driver.Trader.Response;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.vertx.core.AsyncResult;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -20,14 +20,14 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A REST client that fails over between the addresses of one name. A dead host does not reset its connections, so a
+ * Makes REST requests fail over between the addresses of one name. A dead host does not reset its connections, so a
  * request that is slow to complete is also sent to the next address, and the first final response wins. Thread safe.
  */
 final class RestApi {
@@ -54,7 +54,7 @@ final class RestApi {
      */
     record Request(HttpMethod method, String path, String body, ApiKey key, String idempotencyKey) {}
 
-    private record Attempt(int address, AsyncResult<Response> result) {
+    private record Attempt(int address, AsyncResult<RestResponse> result) {
         boolean isFinal() {
             return result.succeeded()
                     && result.result().status() != TOO_MANY_REQUESTS
@@ -85,7 +85,7 @@ final class RestApi {
 
     /** Sends a request that must succeed, and returns the response's body. */
     JsonNode call(final Request request, final Duration patience) throws IOException, InterruptedException {
-        final Response response = send(request, patience);
+        final RestResponse response = send(request, patience);
         if (response.status() / 100 != 2) {
             throw new IOException(request.path() + ": " + response);
         }
@@ -98,7 +98,7 @@ final class RestApi {
      * @param patience the time to wait for a response before the next address is tried.
      * @throws IOException if the outcome remains unknown.
      */
-    Response send(final Request request, final Duration patience) throws IOException, InterruptedException {
+    RestResponse send(final Request request, final Duration patience) throws IOException, InterruptedException {
         final BlockingQueue<Attempt> completed = new LinkedBlockingQueue<>();
         final long deadlineNs = System.nanoTime() + RETRY_WINDOW.toNanos();
         long backOffMs = MIN_BACK_OFF_MS;
@@ -120,42 +120,30 @@ final class RestApi {
     }
 
     private void start(final Request request, final int address, final BlockingQueue<Attempt> completed) {
-        final RequestOptions options = options(request, addresses.get(address));
+        final RestRequest signed = sign(request);
+        final InetSocketAddress server = addresses.get(address);
+        final RequestOptions options = VertxRestDriver.options(signed)
+                .setServer(SocketAddress.inetSocketAddress(
+                        server.getPort(), server.getAddress().getHostAddress()))
+                .setHost(host)
+                .setPort(server.getPort())
+                .setTimeout(RETRY_WINDOW.toMillis());
         // Outside the event loop, a body could arrive before its handler is attached.
         vertx.runOnContext(ignored -> http.request(options)
-                .compose(open -> exchange(open, request.body()))
+                .compose(open -> VertxRestDriver.exchange(open, signed))
                 .onComplete(result -> completed.add(new Attempt(address, result))));
     }
 
-    private static Future<Response> exchange(final HttpClientRequest open, final String body) {
-        return (body.isEmpty() ? open.send() : open.send(body))
-                .compose(response -> response.body().map(json -> new Response(response.statusCode(), parse(json))));
-    }
-
-    private RequestOptions options(final Request request, final InetSocketAddress address) {
-        final String path = "/api/v1" + request.path();
-        final RequestOptions options = new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(
-                        address.getPort(), address.getAddress().getHostAddress()))
-                .setHost(host)
-                .setPort(address.getPort())
-                .setMethod(request.method())
-                .setURI(path)
-                .setTimeout(RETRY_WINDOW.toMillis())
-                .putHeader("Content-Type", "application/json");
-        final String timestamp = Long.toString(System.currentTimeMillis());
-        final List<String> signed =
-                new ArrayList<>(List.of(timestamp, request.method().name(), path));
-        if (request.idempotencyKey() != null) {
-            options.putHeader("Idempotency-Key", request.idempotencyKey());
-            signed.add(request.idempotencyKey());
+    /** Each attempt is signed anew, because a signature expires before the retries end. */
+    private static RestRequest sign(final Request request) {
+        final RestRequest plain = RestRequest.of(request.method().name(), "/api/v1" + request.path(), request.body())
+                .withJsonType()
+                .withIdempotencyKey(request.idempotencyKey());
+        final ApiKey key = request.key();
+        if (key == null) {
+            return plain;
         }
-        signed.add(request.body());
-        if (request.key() != null) {
-            options.putHeader("X-API-Key", request.key().id())
-                    .putHeader("X-Timestamp", timestamp)
-                    .putHeader("X-Signature", request.key().sign(String.join("\n", signed)));
-        }
-        return options;
+        final byte[] secret = HexFormat.of().parseHex(key.secret());
+        return plain.signed(key.id(), secret, Long.toString(System.currentTimeMillis()));
     }
 }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.drills.probe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.driver.Trader.Response;
 import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.driver.RestResponse;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -42,7 +42,7 @@ final class WithdrawalActivity implements Activity {
                 .put("address", address);
         addresses.add(address);
         requests.onSent(address);
-        final Response response = customer.post(PATH, request, id);
+        final RestResponse response = customer.post(PATH, request, id);
         requests.onResponse(address, response);
         customer.awaitStatus(PATH, "withdrawal_id", response.text("withdrawal_id"), "completed");
     }
