@@ -1,7 +1,7 @@
 package io.unidatum.exchange.apitests.marketdata;
 
-import static io.unidatum.exchange.apitests.marketdata.FollowedOrders.BUY;
-import static io.unidatum.exchange.apitests.marketdata.FollowedOrders.SELL;
+import static io.unidatum.exchange.driver.stream.FollowedBook.BUY;
+import static io.unidatum.exchange.driver.stream.FollowedBook.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,12 +11,13 @@ import io.unidatum.exchange.apitests.fixtures.RawBinaryClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
-import io.unidatum.exchange.apitests.marketdata.FollowedOrders.Order;
 import io.unidatum.exchange.client.binary.GatewayAddress;
 import io.unidatum.exchange.client.binary.MarketDataClient;
 import io.unidatum.exchange.client.binary.MarketDataClient.Topic;
 import io.unidatum.exchange.client.binary.MarketDataListener;
 import io.unidatum.exchange.client.binary.PublicBook;
+import io.unidatum.exchange.driver.stream.FollowedBook;
+import io.unidatum.exchange.driver.stream.FollowedBook.Order;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -118,10 +119,10 @@ class PublicMarketDataTest {
                 final JsonNode last = rest.get("/api/v1/market/ETH27-USD/trades?limit=1")
                         .json()
                         .at("/trades/0");
-                final long price = FollowedOrders.units(last.get("price"));
+                final long price = FollowedBook.units(last.get("price"));
                 assertThat(tcp.lastTrade)
                         .containsExactly(
-                                last.get("trade_id").asLong(), price, FollowedOrders.units(last.get("quantity")));
+                                last.get("trade_id").asLong(), price, FollowedBook.units(last.get("quantity")));
                 assertThat(tcp.ticker)
                         .containsExactly((long) INSTRUMENT, orders.get(0).price(), price);
             });
@@ -429,7 +430,7 @@ class PublicMarketDataTest {
         for (final int side : new int[] {BUY, SELL}) {
             book.get(side == BUY ? "bids" : "asks")
                     .forEach(level -> levels.add(new Order(
-                            side, FollowedOrders.units(level.get(0)), FollowedOrders.units(level.get(1)), 0)));
+                            side, FollowedBook.units(level.get(0)), FollowedBook.units(level.get(1)), 0)));
         }
         return levels;
     }

@@ -8,6 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.marketdata.MarketDataContext;
@@ -80,7 +81,7 @@ class SideBySideTest {
                 rest.as(34005).post("/api/v1/orders", ORDER.replace("0.001", "0.0008"));
                 orders.until(() -> orders.orders().stream().anyMatch(order -> order.price() == 80_000));
                 assertThat(orders.orders())
-                        .extracting(FollowedOrders.Order::price)
+                        .extracting(FollowedBook.Order::price)
                         .containsExactly(90_000L, 80_000L);
                 rest.as(34005).delete("/api/v1/orders?all=true");
 

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -99,7 +100,7 @@ class PublishedClientsTest {
                     .signedRequest("userDataStream.subscribe.signature", null);
             assertThat(next(events, "result").get("status").asInt()).isEqualTo(200);
             next(depth, "u");
-            final FollowedBook book = new FollowedBook(json(
+            final FollowedBook book = FollowedBook.ofSpotDepth(json(
                     client.createMarket().depth(new LinkedHashMap<>(Map.of("symbol", "DEC28USD", "limit", 1000)))));
 
             final Trade trade = client.createTrade();
@@ -164,9 +165,9 @@ class PublishedClientsTest {
                         () -> json(client.createMarket().depth(new LinkedHashMap<>(query))),
                         seen -> seen.get("asks").toString().contains("\"111.00000000\"") == isResting);
         while (book.sequence() < now.get("lastUpdateId").asLong()) {
-            book.on(next(depth, "u"));
+            book.applySpotUpdate(next(depth, "u"));
         }
-        assertThat(book).hasToString(new FollowedBook(now).toString());
+        assertThat(book).hasToString(FollowedBook.ofSpotDepth(now).toString());
     }
 
     private static JsonNode next(final BlockingQueue<JsonNode> messages, final String field)

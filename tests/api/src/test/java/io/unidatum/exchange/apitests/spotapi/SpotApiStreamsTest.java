@@ -8,6 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import java.util.List;
 import java.util.Random;
@@ -65,7 +66,7 @@ class SpotApiStreamsTest {
         other.send("POST", "order", limit("BUY", "1", "60", ""));
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws/dec32usd@depth@100ms")) {
             client.next(message -> message.has("u"));
-            final FollowedBook book = new FollowedBook(depth());
+            final FollowedBook book = FollowedBook.ofSpotDepth(depth());
             for (int round = 0; round < 5; round++) {
                 for (int i = 0; i < 8; i++) {
                     final boolean isBuy = random.nextBoolean();
@@ -78,9 +79,9 @@ class SpotApiStreamsTest {
                 }
                 final JsonNode now = depth();
                 while (book.sequence() < now.get("lastUpdateId").asLong()) {
-                    book.on(client.next(message -> message.has("u")));
+                    book.applySpotUpdate(client.next(message -> message.has("u")));
                 }
-                assertThat(book).hasToString(new FollowedBook(now).toString());
+                assertThat(book).hasToString(FollowedBook.ofSpotDepth(now).toString());
             }
         }
     }

@@ -8,25 +8,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.TreeMap;
-import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,7 +97,8 @@ class WebSocketTest {
     void shouldKeepAClientsBookEqualToTheRestBookWithoutAGap() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\",\"depth\":5}");
-            final Book book = new Book(client.next("orderbook"));
+            final FollowedBook book = new FollowedBook();
+            book.applyChecked(client.next("orderbook"));
             final Random random = new Random(7);
             for (int i = 0; i < 120; i++) {
                 final boolean buy = random.nextBoolean();
@@ -112,12 +108,11 @@ class WebSocketTest {
             await().untilAsserted(() -> {
                 final JsonNode expected =
                         rest.get("/api/v1/market/ETH33-USD/orderbook?depth=5").json();
-                while (book.sequence < expected.get("sequence").asLong()) {
-                    book.apply(client.next("orderbook"));
+                while (book.sequence() < expected.get("sequence").asLong()) {
+                    book.applyChecked(client.next("orderbook"));
                 }
-                assertThat(book.sequence).isEqualTo(expected.get("sequence").asLong());
-                assertThat(book.levels(true)).isEqualTo(expected.get("bids").toString());
-                assertThat(book.levels(false)).isEqualTo(expected.get("asks").toString());
+                assertThat(book.sequence()).isEqualTo(expected.get("sequence").asLong());
+                assertThat(book).hasToString(FollowedBook.describe(expected));
             });
         }
     }
@@ -461,64 +456,5 @@ class WebSocketTest {
                 .get(side)
                 .toString()
                 .contains(price));
-    }
-
-    /** A client's local order book, implemented only from the rules in docs/developers/websocket-api.md. */
-    private static final class Book {
-        private final Map<BigDecimal, String> bids = new TreeMap<BigDecimal, String>().descendingMap();
-        private final Map<BigDecimal, String> asks = new TreeMap<>();
-        private long sequence;
-
-        private Book(final JsonNode snapshot) {
-            take(snapshot);
-        }
-
-        private void apply(final JsonNode update) {
-            if (update.get("snapshot").asBoolean()) {
-                bids.clear();
-                asks.clear();
-            } else {
-                assertThat(update.get("previous_sequence").asLong()).isEqualTo(sequence);
-            }
-            take(update);
-        }
-
-        private void take(final JsonNode message) {
-            change(bids, message.get("bids"));
-            change(asks, message.get("asks"));
-            sequence = message.get("sequence").asLong();
-            assertThat(message.get("checksum").asLong()).isEqualTo(checksum());
-        }
-
-        private long checksum() {
-            final StringJoiner text = new StringJoiner("|");
-            bids.forEach((price, quantity) -> text.add(price.toPlainString() + ":" + quantity));
-            asks.forEach((price, quantity) -> text.add(price.toPlainString() + ":" + quantity));
-            final CRC32 sum = new CRC32();
-            sum.update(text.toString().getBytes(StandardCharsets.US_ASCII));
-            return sum.getValue();
-        }
-
-        private static void change(final Map<BigDecimal, String> side, final JsonNode levels) {
-            for (final JsonNode level : levels) {
-                final BigDecimal price = new BigDecimal(level.get(0).asText());
-                if ("0".equals(level.get(1).asText())) {
-                    side.remove(price);
-                } else {
-                    side.put(price, level.get(1).asText());
-                }
-            }
-        }
-
-        private String levels(final boolean ofBids) {
-            final StringBuilder text = new StringBuilder("[");
-            (ofBids ? bids : asks).forEach((price, quantity) -> text.append(text.length() > 1 ? "," : "")
-                    .append("[\"")
-                    .append(price.toPlainString())
-                    .append("\",\"")
-                    .append(quantity)
-                    .append("\"]"));
-            return text.append("]").toString();
-        }
     }
 }
