@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,9 +45,9 @@ class RestartTest {
 
         assertThat(ProcessHandle.of(oldNode).map(ProcessHandle::isAlive).orElse(false))
                 .isFalse();
-        assertThat(FeedClient.restBook(
+        assertThat(FollowedBook.describe(
                         seller.get("/api/v1/market/BTC-ETH/orderbook").body()))
-                .isEqualTo("|100x6 ");
+                .isEqualTo("bids [] asks [[\"100\",\"6\"]]");
         assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
                 .isEqualTo(balances);
         final RestResponse history = exchange.trader(BUYER).get("/api/v1/orders/" + buyId);
@@ -69,9 +70,9 @@ class RestartTest {
         exchange.stop();
         exchange.start();
 
-        assertThat(FeedClient.restBook(
+        assertThat(FollowedBook.describe(
                         seller.get("/api/v1/market/BTC-ETH/orderbook").body()))
-                .isEqualTo("|105x3 ");
+                .isEqualTo("bids [] asks [[\"105\",\"3\"]]");
         assertThat(seller.get("/api/v1/account/balance").body().path("balances").toString())
                 .isEqualTo(balances);
         assertThat(seller.cancel(order.text("order_id")).status()).isEqualTo(200);

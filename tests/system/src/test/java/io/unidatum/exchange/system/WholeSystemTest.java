@@ -3,7 +3,9 @@ package io.unidatum.exchange.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -17,12 +19,18 @@ import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.driver.stream.FollowedBook;
+import io.unidatum.exchange.driver.stream.WsConnection;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -49,13 +57,15 @@ class WholeSystemTest {
     @Order(1)
     void shouldCarryATradeFromRestToEveryConsumer() throws Exception {
         SharedExchange.createMarket(exchange, 40, "DEC/ETH", "DEC/USD");
-        try (FeedClient feed = new FeedClient(exchange.http(), exchange.ports().webSocket(0))) {
-            feed.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
-            feed.send("{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/ETH\"}");
+        final List<JsonNode> messages = new CopyOnWriteArrayList<>();
+        final FollowedBook followed = new FollowedBook();
+        try (WsConnection feed = openFeed(messages, followed)) {
+            send(feed, "{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
+            send(feed, "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/ETH\"}");
             Await.until(
                     "subscribed",
                     SOON,
-                    () -> feed.seen(m -> m.path("type").asText().equals("subscribed")));
+                    () -> messages.stream().anyMatch(m -> m.path("type").asText().equals("subscribed")));
 
             final Trader seller = exchange.trader(1007);
             final Trader buyer = exchange.trader(1008);
@@ -82,11 +92,12 @@ class WholeSystemTest {
             Await.until(
                     "the trade on the WebSocket",
                     SOON,
-                    () -> feed.seen(m -> m.toString().contains("\"" + tradeId + "\"")));
-            Await.until("the book on the WebSocket", SOON, () -> feed.book().equals("|100x6 "));
-            assertThat(FeedClient.restBook(
+                    () -> messages.stream().anyMatch(m -> m.toString().contains("\"" + tradeId + "\"")));
+            final String expectedBook = "bids [] asks [[\"100\",\"6\"]]";
+            Await.until("the book on the WebSocket", SOON, () -> expectedBook.equals(followed.toString()));
+            assertThat(FollowedBook.describe(
                             seller.get("/api/v1/market/DEC-ETH/orderbook").body()))
-                    .isEqualTo("|100x6 ");
+                    .isEqualTo(expectedBook);
 
             tradeSequence = Long.parseLong(buy.text("sequence"));
             final LedgerQueries database = new LedgerQueries(exchange);
@@ -241,5 +252,33 @@ class WholeSystemTest {
                         || line.startsWith("FAILED  DECOIN_DEVELOPMENT_FUNDING"))
                 .hasSize(3);
         assertThat(said).contains("OK      PostgreSQL: version", "OK      Redis: ", "node's ports: already running");
+    }
+
+    /** Opens a WebSocket that collects all its messages, and applies those of the channel orderbook to the book. */
+    private WsConnection openFeed(final List<JsonNode> messages, final FollowedBook book) {
+        final ObjectMapper mapper = new ObjectMapper();
+        final WsConnection.Listener listener = new WsConnection.Listener() {
+            @Override
+            public void onText(final String text) {
+                final JsonNode message;
+                try {
+                    message = mapper.readTree(text);
+                } catch (final JsonProcessingException ex) {
+                    throw new IllegalStateException("not JSON: " + text, ex);
+                }
+                if ("orderbook".equals(message.path("type").asText())) {
+                    book.apply(message);
+                }
+                messages.add(message);
+            }
+        };
+        final URI uri = URI.create("ws://127.0.0.1:" + exchange.ports().webSocket(0) + "/");
+        return WsConnection.open(exchange.http().newWebSocketBuilder(), uri, listener)
+                .orTimeout(20, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private static void send(final WsConnection feed, final String message) {
+        feed.send(message).orTimeout(10, TimeUnit.SECONDS).join();
     }
 }
