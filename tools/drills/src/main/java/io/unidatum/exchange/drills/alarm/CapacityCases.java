@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.alarm;
 import com.sun.jdi.connect.IllegalConnectorArgumentsException;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.ExternalCommands;
+import io.unidatum.exchange.driver.stream.WsConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;
@@ -79,10 +80,7 @@ final class CapacityCases {
         final RunningExchange exchange = target.exchange();
         final URI uri =
                 URI.create("ws://" + exchange.host() + ":" + exchange.ports().webSocket(0));
-        exchange.http()
-                .newWebSocketBuilder()
-                .connectTimeout(Duration.ofSeconds(30))
-                .buildAsync(uri, new WebSocket.Listener() {})
-                .join();
+        final WebSocket.Builder builder = exchange.http().newWebSocketBuilder().connectTimeout(Duration.ofSeconds(30));
+        WsConnection.open(builder, uri, new WsConnection.Listener() {}).join();
     }
 }

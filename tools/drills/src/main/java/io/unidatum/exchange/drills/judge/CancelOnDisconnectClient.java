@@ -5,20 +5,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.driver.stream.WsConnection;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.WebSocket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A client with one cancel-on-disconnect order. It keeps its connection alive and reconnects immediately, so the order
  * should survive. The checks must run on a single thread; the other methods are thread safe.
  */
-final class CancelOnDisconnectClient implements WebSocket.Listener {
+final class CancelOnDisconnectClient implements WsConnection.Listener {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int OK = 200;
     /** After this long without a pong, the exchange may legitimately treat the client as disconnected. */
@@ -28,8 +26,7 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
     private final int copy;
     private final Trader trader;
     private final Duration grace;
-    private final StringBuilder partial = new StringBuilder();
-    private WebSocket socket;
+    private WsConnection socket;
     private boolean isConnecting;
     private boolean isAuthenticated;
     private String lastMessage = "nothing";
@@ -103,24 +100,21 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
 
     synchronized void close() {
         if (socket != null) {
-            socket.abort();
+            socket.close();
         }
     }
 
-    private synchronized WebSocket connection() {
+    private synchronized WsConnection connection() {
         if (socket != null) {
             wasCutOff |= System.nanoTime() - lastPongNs > SILENCE_NS;
-            socket.sendPing(ByteBuffer.allocate(0));
+            socket.ping();
             return isAuthenticated ? socket : null;
         }
         if (!isConnecting) {
             isConnecting = true;
-            exchange.http()
-                    .newWebSocketBuilder()
-                    .buildAsync(
-                            URI.create("ws://" + exchange.host() + ":"
-                                    + exchange.ports().webSocket(copy) + "/"),
-                            this)
+            final int port = exchange.ports().webSocket(copy);
+            final URI uri = URI.create("ws://" + exchange.host() + ":" + port + "/");
+            WsConnection.open(exchange.http().newWebSocketBuilder(), uri, this)
                     .whenComplete((opened, failure) -> connected(failure == null));
         }
         return null;
@@ -147,31 +141,17 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
     }
 
     @Override
-    public synchronized void onOpen(final WebSocket opened) {
+    public synchronized void onOpen(final WsConnection opened) {
         socket = opened;
         isAuthenticated = false;
-        partial.setLength(0);
         lastPongNs = System.nanoTime();
-        opened.sendText(
-                "{\"type\":\"auth\",\"account\":\"" + trader.account()
-                        + "\",\"cancel_on_disconnect\":true,\"connection_id\":\"" + trader.account()
-                        + "\",\"grace_ms\":" + grace.toMillis() + "}",
-                true);
-        opened.request(1);
+        opened.send("{\"type\":\"auth\",\"account\":\"" + trader.account()
+                + "\",\"cancel_on_disconnect\":true,\"connection_id\":\"" + trader.account()
+                + "\",\"grace_ms\":" + grace.toMillis() + "}");
     }
 
     @Override
-    public synchronized CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean last) {
-        partial.append(data);
-        if (last) {
-            take(partial.toString());
-            partial.setLength(0);
-        }
-        from.request(1);
-        return null;
-    }
-
-    private void take(final String text) {
+    public synchronized void onText(final String text) {
         lastMessage = text;
         try {
             final JsonNode message = MAPPER.readTree(text);
@@ -188,20 +168,12 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
     }
 
     @Override
-    public synchronized CompletionStage<?> onPong(final WebSocket from, final ByteBuffer message) {
+    public synchronized void onPong() {
         lastPongNs = System.nanoTime();
-        from.request(1);
-        return null;
     }
 
     @Override
-    public synchronized CompletionStage<?> onClose(final WebSocket from, final int status, final String reason) {
-        onError(from, null);
-        return null;
-    }
-
-    @Override
-    public synchronized void onError(final WebSocket from, final Throwable error) {
+    public synchronized void onClose(final WsConnection from, final String reason) {
         if (from == socket) {
             gone();
         }
@@ -210,7 +182,7 @@ final class CancelOnDisconnectClient implements WebSocket.Listener {
     private void gone() {
         wasCutOff = true;
         if (socket != null) {
-            socket.abort();
+            socket.close();
         }
         socket = null;
         isAuthenticated = false;

@@ -3,14 +3,13 @@ package io.unidatum.exchange.drills.judge;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.stream.WsConnection;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -73,11 +72,10 @@ public final class FeedWitness implements AutoCloseable {
     }
 
     /** One WebSocket subscription. The listener methods are never called concurrently. */
-    private final class Subscriber implements WebSocket.Listener {
+    private final class Subscriber implements WsConnection.Listener {
         private final int port;
         private final ReceivedUpdates book;
-        private final StringBuilder partial = new StringBuilder();
-        private volatile WebSocket socket;
+        private volatile WsConnection socket;
 
         Subscriber(final int port) {
             this.port = port;
@@ -88,9 +86,8 @@ public final class FeedWitness implements AutoCloseable {
             if (closed) {
                 return;
             }
-            exchange.http()
-                    .newWebSocketBuilder()
-                    .buildAsync(URI.create("ws://" + exchange.host() + ":" + port + "/"), this)
+            final URI uri = URI.create("ws://" + exchange.host() + ":" + port + "/");
+            WsConnection.open(exchange.http().newWebSocketBuilder(), uri, this)
                     .whenComplete((opened, failure) -> {
                         if (failure != null) {
                             connectLater();
@@ -99,47 +96,33 @@ public final class FeedWitness implements AutoCloseable {
         }
 
         void abort() {
-            final WebSocket current = socket;
+            final WsConnection current = socket;
             if (current != null) {
-                current.abort();
+                current.close();
             }
         }
 
         @Override
-        public void onOpen(final WebSocket opened) {
+        public void onOpen(final WsConnection opened) {
             socket = opened;
-            partial.setLength(0);
             subscribe();
-            opened.request(1);
         }
 
         @Override
-        public CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean last) {
-            partial.append(data);
-            if (last) {
-                if (!book.take(partial.toString())) {
-                    // A gateway that has just been started does not know the symbols yet.
-                    later.execute(this::subscribe);
-                }
-                partial.setLength(0);
+        public void onText(final String text) {
+            if (!book.take(text)) {
+                // A gateway that has just been started does not know the symbols yet.
+                later.execute(this::subscribe);
             }
-            from.request(1);
-            return null;
         }
 
         @Override
-        public CompletionStage<?> onClose(final WebSocket from, final int status, final String reason) {
-            connectLater();
-            return null;
-        }
-
-        @Override
-        public void onError(final WebSocket from, final Throwable error) {
+        public void onClose(final WsConnection from, final String reason) {
             connectLater();
         }
 
         private void subscribe() {
-            socket.sendText(SUBSCRIBE, true);
+            socket.send(SUBSCRIBE);
         }
 
         private void connectLater() {

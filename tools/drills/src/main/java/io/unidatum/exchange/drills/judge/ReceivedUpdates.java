@@ -3,17 +3,17 @@ package io.unidatum.exchange.drills.judge;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks one subscriber's updates of one book, and checks that their sequences are contiguous. Thread safe. */
 final class ReceivedUpdates {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int NONE = -1;
 
     private final String subscriber;
     private final List<String> wrong = new ArrayList<>();
-    private long sequence = NONE;
+    private final FollowedBook book = new FollowedBook();
     private long updates;
     private long snapshots;
     private long updatesBefore;
@@ -42,7 +42,7 @@ final class ReceivedUpdates {
 
     /** Discards the book after a disconnect. */
     synchronized void cutOff() {
-        sequence = NONE;
+        book.clear();
     }
 
     /** Resets the count that {@link #laterUpdates()} returns. */
@@ -57,7 +57,7 @@ final class ReceivedUpdates {
 
     /** The sequence of the last update or snapshot; -1 without a book. */
     synchronized long sequence() {
-        return sequence;
+        return book.sequence();
     }
 
     /** Returns one line per gap, duplicate or invalid message. */
@@ -81,11 +81,13 @@ final class ReceivedUpdates {
             snapshots++;
         } else {
             updates++;
-            final long previous = message.path("previous_sequence").asLong(NONE);
-            if (previous != sequence) {
-                wrong.add(subscriber + ": an update follows " + previous + ", the last one ended at " + sequence);
-            }
         }
-        sequence = message.path("sequence").asLong();
+        // The oldest released build sends no checksum, so only the sequences are judged.
+        book.gapBefore(message).ifPresent(gap -> wrong.add(subscriber + ": " + gap));
+        try {
+            book.apply(message);
+        } catch (final RuntimeException ex) {
+            wrong.add(subscriber + " was sent invalid levels: " + message);
+        }
     }
 }
