@@ -1,7 +1,11 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -9,18 +13,19 @@ import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** WebSocket clients that are spread over the markets. Each maintains the best bids of its market. */
+/**
+ * WebSocket clients that are spread over the markets. Each follows the book of its market. Thousands of them must cost
+ * little beside the exchange, so they share one event loop instead of using the driver's connection.
+ */
 final class Audience implements AutoCloseable {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int BATCH = 100;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -51,8 +56,7 @@ final class Audience implements AutoCloseable {
             }
             Future.all(opening).await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
-        Await.until(
-                "every WebSocket shows bids", TIMEOUT, () -> viewers.stream().noneMatch(each -> each.bids.isEmpty()));
+        Await.until("every WebSocket shows bids", TIMEOUT, () -> viewers.stream().allMatch(Viewer::hasBids));
     }
 
     /** Tries to open one more socket, and returns the HTTP status of its handshake. */
@@ -64,7 +68,7 @@ final class Audience implements AutoCloseable {
 
     /** Waits until no client's book contains a bid, and returns descriptions of any problems. */
     List<String> awaitEmptyBooks() {
-        return Await.problems("empty books", TIMEOUT, () -> viewers.stream().allMatch(each -> each.bids.isEmpty()));
+        return Await.problems("empty books", TIMEOUT, () -> viewers.stream().noneMatch(Viewer::hasBids));
     }
 
     long closed() {
@@ -82,7 +86,7 @@ final class Audience implements AutoCloseable {
 
     private static final class Viewer {
         private final String symbol;
-        private final Set<String> bids = ConcurrentHashMap.newKeySet();
+        private final FollowedBook book = new FollowedBook();
         private volatile boolean isClosed;
 
         private Viewer(final String symbol) {
@@ -90,27 +94,25 @@ final class Audience implements AutoCloseable {
         }
 
         private Future<Void> subscribe(final WebSocket socket) {
-            socket.textMessageHandler(text -> onMessage(new JsonObject(text)));
+            socket.textMessageHandler(this::onText);
             socket.exceptionHandler(failure -> isClosed = true);
             socket.closeHandler(ignored -> isClosed = true);
             return socket.writeTextMessage(JsonObject.of("type", "subscribe", "channel", "orderbook", "symbol", symbol)
                     .encode());
         }
 
-        private void onMessage(final JsonObject message) {
-            if (!message.getString("type").equals("orderbook")) {
-                return;
-            }
-            if (message.getBoolean("snapshot")) {
-                bids.clear();
-            }
-            for (final Object entry : message.getJsonArray("bids")) {
-                final JsonArray level = (JsonArray) entry;
-                if (level.getString(1).equals("0")) {
-                    bids.remove(level.getString(0));
-                } else {
-                    bids.add(level.getString(0));
+        private boolean hasBids() {
+            return !book.bids().isEmpty();
+        }
+
+        private void onText(final String text) {
+            try {
+                final JsonNode message = MAPPER.readTree(text);
+                if ("orderbook".equals(message.path("type").asText())) {
+                    book.apply(message);
                 }
+            } catch (final JsonProcessingException ex) {
+                throw new IllegalStateException("not JSON: " + text, ex);
             }
         }
     }
