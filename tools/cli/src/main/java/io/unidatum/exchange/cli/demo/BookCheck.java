@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.rest.MarketStream;
-import io.unidatum.exchange.cli.rest.PublicBook;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.VertxRestDriver;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,14 +22,14 @@ final class BookCheck {
     private static final String NAME = "the WebSocket's book equals REST's, for every symbol";
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Map<String, PublicBook> books = new HashMap<>();
+    private final Map<String, FollowedBook> books = new HashMap<>();
     private final Set<String> trades = new HashSet<>();
 
     synchronized void onMessage(final JsonNode message) {
         final String symbol = message.path("symbol").asText();
         switch (message.path("type").asText()) {
             case "orderbook" ->
-                books.computeIfAbsent(symbol, key -> new PublicBook()).apply(message);
+                books.computeIfAbsent(symbol, key -> new FollowedBook()).apply(message);
             case "trades" -> {
                 if (!message.path("snapshot").asBoolean(false)) {
                     message.path("trades")
@@ -75,11 +75,11 @@ final class BookCheck {
     }
 
     private synchronized String difference(final String symbol, final JsonNode response) {
-        final PublicBook book = books.get(symbol);
+        final FollowedBook book = books.get(symbol);
         if (book == null) {
             return "the WebSocket sent no book";
         }
-        final PublicBook rest = new PublicBook();
+        final FollowedBook rest = new FollowedBook();
         rest.apply(response);
         if (book.sequence() != rest.sequence()) {
             return "the WebSocket is at sequence " + book.sequence() + ", REST at " + rest.sequence();

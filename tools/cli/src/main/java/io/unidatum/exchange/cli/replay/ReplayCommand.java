@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.rest.MarketStream;
-import io.unidatum.exchange.cli.rest.PublicBook;
 import io.unidatum.exchange.cli.rest.TestTraders;
 import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DataSettings;
@@ -12,6 +11,7 @@ import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.VertxRestDriver;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -187,7 +187,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
     private String problem(
             final VertxRestDriver rest, final ReplayedBook book, final TopStream tops, final MarketStream stream) {
         final long deadlineNs = System.nanoTime() + SETTLE_NS;
-        final PublicBook published = new PublicBook();
+        final FollowedBook published = new FollowedBook();
         while (System.nanoTime() - deadlineNs < 0) {
             final JsonNode now =
                     rest.get("/api/v1/market/" + RestRequest.pathOf(symbol) + "/orderbook?depth=" + FULL_DEPTH, 0);
@@ -202,7 +202,7 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
         if (!stream.problem().isEmpty()) {
             return stream.problem();
         }
-        if (published.sequence() == 0 && book.sequence() != 0) {
+        if (published.sequence() <= 0 && book.sequence() != 0) {
             return "market data has not caught up in 30 s";
         }
         if (published.sequence() > book.sequence()) {

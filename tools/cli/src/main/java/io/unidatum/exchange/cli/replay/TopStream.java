@@ -1,8 +1,9 @@
 package io.unidatum.exchange.cli.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.cli.rest.PublicBook;
+import io.unidatum.exchange.cli.rest.BookLevel;
 import io.unidatum.exchange.cli.rest.TopOfBook;
+import io.unidatum.exchange.driver.stream.FollowedBook;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,7 +14,7 @@ import java.util.Map;
 final class TopStream {
     private final Map<Long, TopOfBook> expected = new HashMap<>();
     private final Map<Long, TopOfBook> published = new HashMap<>();
-    private final PublicBook book = new PublicBook();
+    private final FollowedBook book = new FollowedBook();
     private long publishedSequence;
     private long compared;
     private String difference = "";
@@ -35,7 +36,7 @@ final class TopStream {
         book.apply(message);
         final long sequence = message.path("sequence").asLong();
         publishedSequence = Math.max(publishedSequence, sequence);
-        final TopOfBook top = book.top();
+        final TopOfBook top = new TopOfBook(BookLevel.bestOf(book.bids()), BookLevel.bestOf(book.asks()));
         if (expected.containsKey(sequence)) {
             compare(sequence, expected.get(sequence), top);
             expected.keySet().removeIf(known -> known <= sequence);

@@ -5,36 +5,36 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.driver.EventLoops;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.WebSocket;
-import io.vertx.core.http.WebSocketClient;
-import io.vertx.core.http.WebSocketClientOptions;
-import io.vertx.core.http.WebSocketConnectOptions;
+import io.unidatum.exchange.driver.stream.WsConnection;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** A WebSocket market data client. Messages are delivered in order on a single dedicated thread. */
+/**
+ * The market data subscriptions of a command. It passes messages to a handler in order and one at a time, and keeps
+ * the last error for the command's report.
+ */
 public final class MarketStream implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int MAX_MESSAGE = 16 * 1024 * 1024;
     private static final long TIMEOUT_S = 20;
 
-    private final Vertx vertx;
-    // Keep a reference: Vert.x closes an unreachable client together with its sockets.
-    private final WebSocketClient client;
-    private final WebSocket socket;
+    private final HttpClient http =
+            HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+    private final WsConnection connection;
     private volatile String problem = "";
     private volatile boolean closing;
 
-    private MarketStream(final Vertx vertx, final WebSocketClient client, final WebSocket socket) {
-        this.vertx = vertx;
-        this.client = client;
-        this.socket = socket;
+    private MarketStream(final URI uri, final Consumer<JsonNode> handler) {
+        connection = WsConnection.open(http.newWebSocketBuilder(), uri, new Receiver(handler))
+                .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
+                .join();
     }
 
     /**
@@ -43,28 +43,12 @@ public final class MarketStream implements AutoCloseable {
      * @throws UserError if the gateway cannot be reached.
      */
     public static MarketStream connect(final String host, final int port, final Consumer<JsonNode> handler) {
-        final Vertx vertx = EventLoops.newVertx();
-        final WebSocketClient client = vertx.createWebSocketClient(
-                new WebSocketClientOptions().setMaxFrameSize(MAX_MESSAGE).setMaxMessageSize(MAX_MESSAGE));
         try {
-            final WebSocket socket = client.connect(new WebSocketConnectOptions()
-                            .setHost(host)
-                            .setPort(port)
-                            .setURI("/")
-                            .setAllowOriginHeader(false))
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
-                    .join();
-            final MarketStream stream = new MarketStream(vertx, client, socket);
-            socket.textMessageHandler(text -> stream.onText(text, handler));
-            socket.closeHandler(ignored -> stream.onClose());
-            return stream;
+            return new MarketStream(new URI("ws", null, host, port, "/", null, null), handler);
+        } catch (final URISyntaxException ex) {
+            throw unreachable(host, port, ex);
         } catch (final CompletionException ex) {
-            EventLoops.close(vertx);
-            throw new UserError("the exchange's WebSocket cannot be reached at ws://" + host + ":" + port + " ("
-                    + EventLoops.reason(ex.getCause())
-                    + "): start it with 'exchange run', or set BIND_HOST and WS_PORT");
+            throw unreachable(host, port, ex.getCause());
         }
     }
 
@@ -76,7 +60,7 @@ public final class MarketStream implements AutoCloseable {
                 .put("channel", channel)
                 .put("depth", depth);
         symbols.forEach(message.putArray("symbols")::add);
-        socket.writeTextMessage(message.toString());
+        connection.send(message.toString());
     }
 
     /** Describes the stream's most recent error, or returns an empty string if there was none. */
@@ -87,27 +71,50 @@ public final class MarketStream implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        client.close();
-        EventLoops.close(vertx);
+        connection.close();
     }
 
-    private void onClose() {
-        if (!closing) {
-            problem = "the gateway closed the WebSocket: " + socket.closeStatusCode() + " " + socket.closeReason();
+    private static UserError unreachable(final String host, final int port, final Throwable cause) {
+        return new UserError("the exchange's WebSocket cannot be reached at ws://" + host + ":" + port + " ("
+                + reason(cause) + "): start it with 'exchange run', or set BIND_HOST and WS_PORT");
+    }
+
+    private static String reason(final Throwable cause) {
+        if (cause instanceof TimeoutException) {
+            return "no answer in time";
         }
+        if (cause.getMessage() != null) {
+            return cause.getMessage();
+        }
+        // The JDK reports a refused connection without a message.
+        return cause instanceof ConnectException ? "the connection failed" : cause.toString();
     }
 
-    private void onText(final String text, final Consumer<JsonNode> handler) {
-        try {
-            final JsonNode message = MAPPER.readTree(text);
-            if ("error".equals(message.path("type").asText())) {
-                problem = "the WebSocket answered " + text;
+    private final class Receiver implements WsConnection.Listener {
+        private final Consumer<JsonNode> handler;
+
+        Receiver(final Consumer<JsonNode> handler) {
+            this.handler = handler;
+        }
+
+        @Override
+        public void onText(final String text) {
+            try {
+                final JsonNode message = MAPPER.readTree(text);
+                if ("error".equals(message.path("type").asText())) {
+                    problem = "the WebSocket answered " + text;
+                }
+                handler.accept(message);
+            } catch (final IOException | RuntimeException ex) {
+                problem = "a message that cannot be used: " + ex.getMessage();
             }
-            handler.accept(message);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final RuntimeException ex) {
-            problem = "a message that cannot be used: " + ex.getMessage();
+        }
+
+        @Override
+        public void onClose(final WsConnection from, final String reason) {
+            if (!closing) {
+                problem = "the gateway closed the WebSocket: " + reason;
+            }
         }
     }
 }
