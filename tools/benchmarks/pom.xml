@@ -35,6 +35,10 @@
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>drills</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>driver</artifactId>
+    </dependency>
     <!-- The reference model, which reports differences as failed assertions. -->
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
