@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.RestDriver;
+import io.unidatum.exchange.driver.RestRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +34,8 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
     private static final long TIMEOUT_NS = Duration.ofSeconds(20).toNanos();
 
     private final HttpClient http;
-    private final String url;
+    private final String host;
+    private final int port;
     private final ApiKey key;
     private final String name;
     private final String side;
@@ -55,7 +56,8 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
             final int orders,
             final long seed) {
         http = exchange.http();
-        url = exchange.restUrl(0) + "/api/v3/order?";
+        host = exchange.host();
+        port = exchange.ports().rest(0);
         key = ApiKey.make(exchange, account);
         this.name = name;
         this.side = side;
@@ -99,13 +101,10 @@ public final class ImpatientTrader implements Callable<Map<String, String>> {
     /** Sends an order over the common spot API; returns empty if it must be retried. */
     private Optional<JsonNode> send(final String parameters, final Duration timeout) {
         final String text = parameters + "&timestamp=" + System.currentTimeMillis();
-        final HttpRequest request = HttpRequest.newBuilder(URI.create(url + text + "&signature=" + key.signSpot(text)))
-                .header("X-MBX-APIKEY", key.id())
-                .timeout(timeout)
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
+        final String path = "/api/v3/order?" + text + "&signature=" + key.signSpot(text);
+        final RestRequest request = RestRequest.of("POST", path, null).with("X-MBX-APIKEY", key.id());
         try {
-            final HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+            final HttpResponse<String> response = new RestDriver(http, host, port, timeout).callRaw(request);
             if (response.statusCode() == TOO_MANY || response.statusCode() >= SERVER_ERROR) {
                 return Optional.empty();
             }
