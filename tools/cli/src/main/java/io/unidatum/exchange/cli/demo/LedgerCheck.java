@@ -64,7 +64,9 @@ final class LedgerCheck {
     }
 
     private static CheckResult outcomes(
-            final VertxRestDriver rest, final Map<String, Acknowledged> acknowledged, final Map<String, OrderRow> rows) {
+            final VertxRestDriver rest,
+            final Map<String, Acknowledged> acknowledged,
+            final Map<String, OrderRow> rows) {
         final List<String> problems = new ArrayList<>();
         final Map<Long, Long> firstIds = new TreeMap<>();
         acknowledged

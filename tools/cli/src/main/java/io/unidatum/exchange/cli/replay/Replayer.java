@@ -26,7 +26,9 @@ final class Replayer {
 
     private final Queue<Sent> inFlight = new ArrayDeque<>();
     private final ReplayOptions options;
+    /** An ordered driver, because each row of the file depends on those before it. */
     private final VertxRestDriver client;
+
     private final Translator translator;
     private final ReplayedBook book;
     private final TopStream stream;

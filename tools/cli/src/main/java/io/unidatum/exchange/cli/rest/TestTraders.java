@@ -57,7 +57,8 @@ public final class TestTraders {
         return cancelAll(rest, accounts, symbol, CANCEL_TIMEOUT);
     }
 
-    static int cancelAll(final VertxRestDriver rest, final long[] accounts, final String symbol, final Duration timeout) {
+    static int cancelAll(
+            final VertxRestDriver rest, final long[] accounts, final String symbol, final Duration timeout) {
         int cancelled = 0;
         for (final long account : accounts) {
             final long deadlineNs = System.nanoTime() + timeout.toNanos();
