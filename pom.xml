@@ -35,6 +35,7 @@
     <module>tests/networks</module>
     <module>apps/vault</module>
     <module>ledger-adapter</module>
+    <module>tests/exchange</module>
     <module>tests/api</module>
     <module>libraries/command-line</module>
     <module>apps/operator</module>
@@ -329,6 +330,11 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>test-exchange</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
