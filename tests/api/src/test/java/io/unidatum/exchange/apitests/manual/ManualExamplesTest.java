@@ -3,7 +3,6 @@ package io.unidatum.exchange.apitests.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.accounts.AccountsService;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
@@ -16,7 +15,6 @@ import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.testing.Repository;
 import io.unidatum.exchange.webhooks.SenderContext;
@@ -127,19 +125,15 @@ class ManualExamplesTest {
     }
 
     private static void startAccounts() throws IOException {
-        final AccountsContext ctx = new AccountsContext();
-        ctx.members = exchange.cluster().members();
-        ctx.key = Ed25519Key.generate();
-        ctx.database = Books.dataSource(books.postgresUrl());
-        ctx.port = FreePorts.basePort(1);
-        ctx.signUpOpen = true;
-        ctx.passwordMemoryKb = 64;
-        ctx.publicUrl = URI.create("http://localhost:8000");
-        ctx.mailServer = new Secret(AccountsContext.SHOW);
-        ctx.mailSender = "exchange@example.com";
-        exchange.operate(TestCommands.setPrincipal(ctx.key.publicKey(), Role.ACCOUNTS, true));
-        accounts = AccountsService.launch(ctx);
-        await().until(() -> new RestClient(ctx.port).get("/health").text("status"), "UP"::equals);
+        final int port = FreePorts.basePort(1);
+        final Ed25519Key key = exchange.parts().register(Role.ACCOUNTS);
+        accounts = exchange.parts().launchAccounts(ctx -> {
+            ctx.key = key;
+            ctx.database = Books.dataSource(books.postgresUrl());
+            ctx.port = port;
+            ctx.publicUrl = URI.create("http://localhost:8000");
+        });
+        await().until(() -> new RestClient(port).get("/health").text("status"), "UP"::equals);
     }
 
     private static void startWebhooks() throws IOException {

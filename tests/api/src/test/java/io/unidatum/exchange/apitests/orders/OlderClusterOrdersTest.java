@@ -10,16 +10,14 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
+import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -33,59 +31,53 @@ class OlderClusterOrdersTest {
 
     @Test
     void shouldStillBeRefusedIfTheyAreTooSmall() throws Exception {
-        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
-            cluster.bootstrap(1, 5);
-            final GatewayContext ctx = new GatewayContext();
-            ctx.restPort = 0;
-            ctx.webSocketPort = 0;
-            ctx.members = cluster.members();
-            ctx.key = cluster.gatewayKey();
-            ctx.testAccounts = true;
-            ctx.apiMasterSecret = Exchange.MASTER_SECRET;
+        final ExchangeBuilder builder = new ExchangeBuilder()
+                .fundedAccounts(1)
+                .encodingVersion(5)
+                .gateway(ctx -> {
+                    Exchange.configure(ctx);
+                    ctx.binary.port = 0;
+                });
+        try (InProcessExchange exchange = builder.launch();
+                EdgeGateway gateway = exchange.gateway()) {
+            final ExchangeTestCluster cluster = exchange.cluster();
+            final RestClient trader = new RestClient(gateway.restPort()).as(1001);
+            await().until(() -> trader.get("/health").status() == 200);
 
-            ctx.binary.port = 0;
-            ctx.limits.drainQuiet = Duration.ZERO;
-            ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));
+            assertThat(trader.post(ORDERS, SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
+            assertThat(trader.post(ORDERS + "/test", SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
+            final JsonNode results = trader.post(
+                            ORDERS + "/batch",
+                            "{\"orders\":[" + SMALL + "," + SMALL.replace("0.000009", "0.00001") + "]}")
+                    .json()
+                    .path("results");
+            assertThat(results.at("/0/error/code").asText()).isEqualTo("ORDER_TOO_SMALL");
+            assertThat(results.at("/1/order/status").asText()).isEqualTo("new");
 
-            try (EdgeGateway gateway = EdgeGateway.launch(ctx)) {
-                final RestClient trader = new RestClient(gateway.restPort()).as(1001);
-                await().until(() -> trader.get("/health").status() == 200);
-
-                assertThat(trader.post(ORDERS, SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
-                assertThat(trader.post(ORDERS + "/test", SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
-                final JsonNode results = trader.post(
-                                ORDERS + "/batch",
-                                "{\"orders\":[" + SMALL + "," + SMALL.replace("0.000009", "0.00001") + "]}")
-                        .json()
-                        .path("results");
-                assertThat(results.at("/0/error/code").asText()).isEqualTo("ORDER_TOO_SMALL");
-                assertThat(results.at("/1/order/status").asText()).isEqualTo("new");
-
-                try (BinaryTrader maker =
-                        new BinaryTrader(new BinaryClientContext().testAccount(1001), gateway.binaryPort())) {
-                    maker.loggedOn();
-                    SmallestOrderTest.assertTooSmall(maker.call(SmallestOrderTest.order(DEC_BTC, 900, 1, "")));
-                    final var batch = maker.submitBatch(
-                            SmallestOrderTest.order(DEC_BTC, 900, 1, ""),
-                            SmallestOrderTest.order(DEC_BTC, 1_000, 1, ""));
-                    SmallestOrderTest.assertTooSmall(batch.get(0).join());
-                    assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
-                }
-
-                assertFallsBackToRequestIds(gateway);
-                assertReplacesInTwoCommands(cluster, gateway);
-                final String id = results.at("/1/order/order_id").asText();
-                try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-                    ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
-                }
-                assertThat(trader.put(ORDERS + "/" + id, "{\"price\":0.000009}").code())
-                        .isEqualTo("ORDER_TOO_SMALL");
-
-                final String stop = """
-                        {"symbol":"DEC/USD","side":"sell","type":"stop","quantity":1,"stop_price":95,
-                        "persistent":true}""";
-                assertThat(trader.post(ORDERS, stop).code()).isEqualTo("UNSUPPORTED");
+            try (BinaryTrader maker =
+                    new BinaryTrader(new BinaryClientContext().testAccount(1001), gateway.binaryPort())) {
+                maker.loggedOn();
+                SmallestOrderTest.assertTooSmall(maker.call(SmallestOrderTest.order(DEC_BTC, 900, 1, "")));
+                final var batch = maker.submitBatch(
+                        SmallestOrderTest.order(DEC_BTC, 900, 1, ""),
+                        SmallestOrderTest.order(DEC_BTC, 1_000, 1, ""));
+                SmallestOrderTest.assertTooSmall(batch.get(0).join());
+                assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
             }
+
+            assertFallsBackToRequestIds(gateway);
+            assertReplacesInTwoCommands(cluster, gateway);
+            final String id = results.at("/1/order/order_id").asText();
+            try (TestSession operator = cluster.connect(cluster.operatorKey())) {
+                ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
+            }
+            assertThat(trader.put(ORDERS + "/" + id, "{\"price\":0.000009}").code())
+                    .isEqualTo("ORDER_TOO_SMALL");
+
+            final String stop = """
+                    {"symbol":"DEC/USD","side":"sell","type":"stop","quantity":1,"stop_price":95,
+                    "persistent":true}""";
+            assertThat(trader.post(ORDERS, stop).code()).isEqualTo("UNSUPPORTED");
         }
     }
 

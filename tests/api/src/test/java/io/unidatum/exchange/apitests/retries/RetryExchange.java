@@ -50,15 +50,21 @@ final class RetryExchange implements AutoCloseable {
     }
 
     private final Exchange exchange = Exchange.launch(1);
-    private final Books books = new Books(exchange);
+    private final Books books = exchange.parts().add(() -> new Books(exchange));
     private final List<EdgeGateway> gateways = new ArrayList<>();
     private final Map<Protocol, Deque<Long>> unusedAccounts = new EnumMap<>(Protocol.class);
     private long nextAccount = 2_000;
 
-    final EdgeGateway first = gateway(PATIENCE);
-    final EdgeGateway second = gateway(PATIENCE);
+    EdgeGateway first;
+    EdgeGateway second;
 
     RetryExchange() {
+        exchange.parts().setUp(parts -> openMarket());
+    }
+
+    private void openMarket() {
+        first = gateway(PATIENCE);
+        second = gateway(PATIENCE);
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.USD, 0, 1));
         assertThat(rest(1001).order("sell", "5000", "100").status()).isEqualTo(201);
         assertThat(rest(1002).order("buy", "1", "100").text("status")).isEqualTo("filled");
@@ -178,7 +184,6 @@ final class RetryExchange implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(gateways);
-        CloseHelper.quietCloseAll(books, exchange);
+        CloseHelper.quietClose(exchange);
     }
 }

@@ -58,8 +58,7 @@ abstract class PeopleExchange {
         exchange = Exchange.launch(1);
         books = new Books(exchange);
         database = Books.dataSource(books.postgresUrl());
-        accountsKey = Ed25519Key.generate();
-        exchange.operate(TestCommands.setPrincipal(accountsKey.publicKey(), Role.ACCOUNTS, true));
+        accountsKey = exchange.parts().register(Role.ACCOUNTS);
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 0, UNIT));
         startAccounts(AccountsContext.SHOW, database);
         gateway = gateway(ctx -> ctx.restPort = PORT);
@@ -92,18 +91,14 @@ abstract class PeopleExchange {
 
     static AccountsService launchAccounts(final String mailServer, final DataSource source, final int port)
             throws IOException {
-        final AccountsContext ctx = new AccountsContext();
-        ctx.members = exchange.cluster().members();
-        ctx.key = accountsKey;
-        ctx.database = source;
-        ctx.port = port;
-        ctx.signUpOpen = true;
-        ctx.passwordMemoryKb = 64;
-        ctx.addressWait = Duration.ofHours(2);
-        ctx.publicUrl = URI.create("http://localhost:" + PORT);
-        ctx.mailServer = new Secret(mailServer);
-        ctx.mailSender = "exchange@example.com";
-        final AccountsService service = AccountsService.launch(ctx);
+        final AccountsService service = exchange.parts().launchAccounts(ctx -> {
+            ctx.key = accountsKey;
+            ctx.database = source;
+            ctx.port = port;
+            ctx.addressWait = Duration.ofHours(2);
+            ctx.publicUrl = URI.create("http://localhost:" + PORT);
+            ctx.mailServer = new Secret(mailServer);
+        });
         await().until(() -> new RestClient(service.port()).get("/health").text("status"), "UP"::equals);
         return service;
     }
