@@ -91,6 +91,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>test-exchange</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

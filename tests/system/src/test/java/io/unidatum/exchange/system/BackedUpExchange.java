@@ -12,8 +12,9 @@ import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
+import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.ledger.LedgerAdapter;
-import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.Side;
@@ -28,7 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /** A node, a ledger, PostgreSQL and pgBackRest, with the operator's commands running in this process. */
@@ -42,16 +42,22 @@ final class BackedUpExchange implements AutoCloseable {
     final ExchangeTestCluster cluster;
 
     private final Map<String, String> settings = new HashMap<>();
-    private final LedgerContext ledger = new LedgerContext();
+    private final InProcessExchange exchange;
+    private final int postgresPort;
 
-    BackedUpExchange(final Path folder) throws IOException, SQLException {
-        cluster = ExchangeTestCluster.launch(1, ctx -> ctx.archiveSegmentLength = SEGMENT_MIB << 20);
-        cluster.bootstrap(2);
-        ledger.members = cluster.members();
-        ledger.statusPort = 0;
-        ledger.postgres.port = FreePorts.contiguous(1);
-        postgres = new ArchivingPostgres(
-                Tool.POSTGRESQL.path().getParent(), folder.resolve("server"), ledger.postgres.port);
+    BackedUpExchange(final Path folder) {
+        exchange = new ExchangeBuilder()
+                .nodeSettings(ctx -> ctx.archiveSegmentLength = SEGMENT_MIB << 20)
+                .fundedAccounts(2)
+                .launch();
+        cluster = exchange.cluster();
+        postgresPort = FreePorts.contiguous(1);
+        postgres = exchange.add(() ->
+                new ArchivingPostgres(Tool.POSTGRESQL.path().getParent(), folder.resolve("server"), postgresPort));
+        exchange.setUp(started -> createDatabase(folder));
+    }
+
+    private void createDatabase(final Path folder) throws IOException, SQLException {
         postgres.create(
                 Path.of("../../deploy/pgbackrest/configure").toAbsolutePath(), QUEUED_SEGMENTS * SEGMENT_MIB + "MiB");
         postgres.execute("exchange", "SET ROLE exchange; CREATE SCHEMA mail; CREATE TABLE mail.links (link text)");
@@ -109,7 +115,7 @@ final class BackedUpExchange implements AutoCloseable {
     /** Makes the first trade, and runs the ledger until it has stored it. */
     void recordFirstTrade() {
         trade();
-        try (LedgerAdapter adapter = LedgerAdapter.launch(ledger)) {
+        try (LedgerAdapter adapter = exchange.launchLedger(ctx -> ctx.postgres.port = postgresPort)) {
             await().until(() -> adapter.committedSequence() > 0
                     && !query("SELECT 1 FROM trades").isEmpty());
         }
@@ -143,6 +149,6 @@ final class BackedUpExchange implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(postgres, cluster);
+        exchange.close();
     }
 }

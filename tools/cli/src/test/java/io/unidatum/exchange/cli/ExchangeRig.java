@@ -1,14 +1,11 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
+import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.gateway.GatewayContext;
-import io.unidatum.exchange.marketdata.MarketDataContext;
-import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.runtime.RedisAddress;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +20,7 @@ import picocli.CommandLine;
 public final class ExchangeRig implements AutoCloseable {
     private static final int TEST_ACCOUNTS = 100;
 
-    private final ExchangeTestCluster cluster;
-    private final MarketDataPublisher publisher;
+    private final InProcessExchange exchange;
     private final EdgeGateway gateway;
     private final Path folder;
 
@@ -40,31 +36,26 @@ public final class ExchangeRig implements AutoCloseable {
         }
     }
 
-    public ExchangeRig(final Path folder) throws IOException {
+    public ExchangeRig(final Path folder) {
         this.folder = folder;
-        cluster = ExchangeTestCluster.launch(1);
-        cluster.bootstrap(TEST_ACCOUNTS);
-        final int feedPort = FreePorts.basePort(1);
-        final int redisPort = FreePorts.basePort(1);
-        final MarketDataContext ctx = new MarketDataContext();
-        ctx.members = cluster.members();
-        ctx.feedPort = feedPort;
-        ctx.statusPort = 0;
-        ctx.redis = RedisAddress.of("127.0.0.1", redisPort);
-        publisher = MarketDataPublisher.launch(ctx);
-        final GatewayContext context = new GatewayContext();
-        context.restPort = 0;
-        context.webSocketPort = 0;
-        context.members = cluster.members();
-        context.key = cluster.gatewayKey();
-        context.testAccounts = true;
-        context.apiMasterSecret = "a secret of this test alone".getBytes(StandardCharsets.US_ASCII);
+        exchange = new ExchangeBuilder()
+                .fundedAccounts(TEST_ACCOUNTS)
+                .marketData(ctx -> {
+                    ctx.statusPort = 0;
+                    ctx.redis = RedisAddress.of("127.0.0.1", FreePorts.basePort(1));
+                })
+                .then(ExchangeRig::startGateway)
+                .launch();
+        gateway = exchange.gateway();
+    }
 
-        context.neighbours.feeds = List.of("127.0.0.1:" + feedPort);
-
-        context.neighbours.marketDataStatusUrls = List.of("http://127.0.0.1:" + publisher.statusPort());
-
-        gateway = EdgeGateway.launch(context);
+    private static void startGateway(final InProcessExchange exchange) {
+        final String publisherUrl = "http://127.0.0.1:" + exchange.publisher().statusPort();
+        exchange.startGateway(ctx -> {
+            ctx.testAccounts = true;
+            ctx.apiMasterSecret = "a secret of this test alone".getBytes(StandardCharsets.US_ASCII);
+            ctx.neighbours.marketDataStatusUrls = List.of(publisherUrl);
+        });
     }
 
     /** Runs {@code exchange ARGS} against this exchange. */
@@ -87,6 +78,6 @@ public final class ExchangeRig implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(gateway, publisher, cluster);
+        CloseHelper.quietClose(exchange);
     }
 }

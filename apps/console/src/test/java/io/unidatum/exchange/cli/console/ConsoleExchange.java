@@ -4,15 +4,14 @@ import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
+import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
+import io.unidatum.exchange.fixtures.exchange.TestDatabase;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
-import io.unidatum.exchange.ledger.LedgerAdapter;
-import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.web.Brand;
 import java.io.IOException;
@@ -25,7 +24,6 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
 
@@ -33,11 +31,11 @@ import org.flywaydb.core.Flyway;
 final class ConsoleExchange implements AutoCloseable {
     static final long ONE = 100_000_000L;
 
-    private final String database = TestPostgres.shared().createLastingDatabase();
-    private final String url = TestPostgres.shared().url(database);
-    private final ExchangeTestCluster cluster = ExchangeTestCluster.launch(1);
+    private final TestDatabase database = new TestDatabase(TestPostgres.shared());
+    private final String url = database.url();
+    private final InProcessExchange exchange;
+    private final ExchangeTestCluster cluster;
     private final HttpServer prometheus = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    private final LedgerAdapter ledger;
     private final OperatorConsole desk;
     private volatile List<String> alerts = List.of();
 
@@ -48,17 +46,16 @@ final class ConsoleExchange implements AutoCloseable {
                 .locations("classpath:db/people")
                 .load()
                 .migrate();
-        cluster.bootstrap(accounts);
-        try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-            ExchangeTestCluster.accept(operator, TestCommands.withdrawalRules(ExchangeTestCluster.USD, ONE, ONE));
-        }
-        final LedgerContext ctx = new LedgerContext();
-        ctx.members = cluster.members();
-        ctx.statusPort = 0;
-        ctx.postgres.port = TestPostgres.shared().port();
-        ctx.postgres.database = database;
-        ctx.postgres.user = TestPostgres.USER;
-        ledger = LedgerAdapter.launch(ctx);
+        exchange = new ExchangeBuilder()
+                .fundedAccounts(accounts)
+                .then(started -> started.commit(TestCommands.withdrawalRules(ExchangeTestCluster.USD, ONE, ONE)))
+                .ledger(database::configureLedger)
+                .launch();
+        cluster = exchange.cluster();
+        desk = exchange.add(() -> startConsole(folder));
+    }
+
+    private OperatorConsole startConsole(final Path folder) {
         prometheus.createContext("/api/v1/alerts", request -> {
             request.sendResponseHeaders(200, 0);
             request.getResponseBody()
@@ -72,9 +69,9 @@ final class ConsoleExchange implements AutoCloseable {
                 "CLUSTER_BASE_PORT",
                 cluster.members().get(0).archiveControl().split(":")[1],
                 "POSTGRES_PORT",
-                Integer.toString(ctx.postgres.port),
+                Integer.toString(database.port()),
                 "POSTGRES_DB",
-                database,
+                database.name(),
                 "POSTGRES_USER",
                 TestPostgres.USER,
                 "POSTGRES_PASSWORD",
@@ -83,7 +80,7 @@ final class ConsoleExchange implements AutoCloseable {
                 "a master secret for the tests of the desk",
                 "DATA_DIR",
                 folder.toString()));
-        desk = new OperatorConsole(
+        return new OperatorConsole(
                 folder,
                 new OperatorConsole.Address("127.0.0.1", 0, TlsFiles.NONE, new Brand()),
                 new OperatorConsole.Exchange(
@@ -130,16 +127,10 @@ final class ConsoleExchange implements AutoCloseable {
     }
 
     EdgeGateway launchGateway() {
-        final GatewayContext ctx = new GatewayContext();
-        ctx.restPort = 0;
-        ctx.webSocketPort = 0;
-        ctx.members = cluster.members();
-        ctx.key = cluster.gatewayKey();
-        ctx.apiMasterSecret = new byte[32];
-        ctx.neighbours.feeds = List.of("127.0.0.1:" + FreePorts.basePort(1));
-        ctx.neighbours.postgresUrl = url;
-        ctx.neighbours.postgresUser = TestPostgres.USER;
-        return EdgeGateway.launch(ctx);
+        return exchange.startGateway(ctx -> {
+            database.configureGateway(ctx);
+            ctx.apiMasterSecret = new byte[32];
+        });
     }
 
     void execute(final String statement) throws SQLException {
@@ -157,6 +148,6 @@ final class ConsoleExchange implements AutoCloseable {
     @Override
     public void close() {
         prometheus.stop(0);
-        CloseHelper.closeAll(desk, ledger, cluster);
+        exchange.close();
     }
 }

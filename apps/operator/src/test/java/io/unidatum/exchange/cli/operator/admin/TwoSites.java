@@ -4,9 +4,10 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
+import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.fixtures.postgres.PostgresBinaries;
 import io.unidatum.exchange.ledger.LedgerAdapter;
-import io.unidatum.exchange.ledger.LedgerContext;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.standby.Standby;
@@ -24,10 +25,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -42,7 +41,10 @@ final class TwoSites implements AutoCloseable {
 
     private static final String HOSTS = String.join(",", HOST, HOST, HOST);
 
-    final ExchangeTestCluster first = ExchangeTestCluster.launch(1);
+    private final InProcessExchange exchange =
+            new ExchangeBuilder().fundedAccounts(2).launch();
+
+    final ExchangeTestCluster first = exchange.cluster();
     final List<MemberEndpoints> members = MemberEndpoints.parse(HOSTS, FreePorts.basePort(3));
 
     /** Reserved ports on which nothing listens. */
@@ -56,22 +58,11 @@ final class TwoSites implements AutoCloseable {
     private final AtomicLong leaseOffsetNs = new AtomicLong();
     private final NanoClock leaseClock = () -> System.nanoTime() + leaseOffsetNs.get();
     private final int relayPort = FreePorts.basePort(1);
-    private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>(List.of(first));
 
-    TwoSites(final Path folder) throws IOException, SQLException {
+    TwoSites(final Path folder) {
         this.folder = folder;
-        first.bootstrap(2);
-        final Path secrets = Files.createDirectories(folder.resolve("secrets"));
-        Files.writeString(secrets.resolve("promotion.secret"), SECRET);
-        first.operatorKey().save(secrets.resolve("operator.key"));
-        witness = keep(new Witness(HOST, 0, folder.resolve("witness"), SECRET, leaseClock));
-        writeLedger();
-        Files.createFile(folder.resolve("postgres/standby.signal"));
-        Files.writeString(
-                folder.resolve("postgres/postgresql.auto.conf"),
-                "primary_conninfo = 'host=%s port=%d'%nwal_retrieve_retry_interval = 100ms%n"
-                        .formatted(HOST, relayPort));
-        replica = keep(startPostgres());
+        witness = exchange.add(this::startWitness);
+        replica = exchange.add(this::startReplica);
     }
 
     /** Returns the settings of an operator on the second site. */
@@ -105,7 +96,7 @@ final class TwoSites implements AutoCloseable {
 
     /** Starts requesting a lease as a process of the first site, which records a revocation in the given file. */
     SiteLease lease(final Path file) throws IOException {
-        return keep(new SiteLease(
+        return exchange.keep(new SiteLease(
                 new LeaseHolder(
                         List.of(first.members().get(0).status()), LeaseHolder.FIRST_EPOCH, LeaseHolder.NOT_EMPTY, file),
                 witnessAddress(),
@@ -135,7 +126,7 @@ final class TwoSites implements AutoCloseable {
         standbys[member] = Standby.launch(context(member), options);
         standbys[member].released().thenRunAsync(() -> {
             stop(member);
-            keep(ExchangeNode.launch(context(member)));
+            exchange.keep(ExchangeNode.launch(context(member)));
         });
         if (member == 0) {
             awaitFact(member, "hasReplica", true);
@@ -161,20 +152,35 @@ final class TwoSites implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(standbys);
-        CloseHelper.quietCloseAll(parts);
+        CloseHelper.quietClose(exchange);
+    }
+
+    private Witness startWitness() throws IOException {
+        final Path secrets = Files.createDirectories(folder.resolve("secrets"));
+        Files.writeString(secrets.resolve("promotion.secret"), SECRET);
+        first.operatorKey().save(secrets.resolve("operator.key"));
+        return new Witness(HOST, 0, folder.resolve("witness"), SECRET, leaseClock);
+    }
+
+    private EmbeddedPostgres startReplica() throws IOException, SQLException {
+        writeLedger();
+        Files.createFile(folder.resolve("postgres/standby.signal"));
+        Files.writeString(
+                folder.resolve("postgres/postgresql.auto.conf"),
+                "primary_conninfo = 'host=%s port=%d'%nwal_retrieve_retry_interval = 100ms%n"
+                        .formatted(HOST, relayPort));
+        return startPostgres();
     }
 
     private void writeLedger() throws IOException, SQLException {
         try (EmbeddedPostgres primary = startPostgres();
                 Connection connection = primary.getPostgresDatabase().getConnection()) {
             Flyway.configure().dataSource(primary.getPostgresDatabase()).load().migrate();
-            final LedgerContext ctx = new LedgerContext();
-            ctx.members = first.members();
-            ctx.statusPort = 0;
-            ctx.postgres.port = primary.getPort();
-            ctx.postgres.database = "postgres";
-            ctx.postgres.user = "postgres";
-            final LedgerAdapter ledger = LedgerAdapter.launch(ctx);
+            final LedgerAdapter ledger = exchange.launchLedger(ctx -> {
+                ctx.postgres.port = primary.getPort();
+                ctx.postgres.database = "postgres";
+                ctx.postgres.user = "postgres";
+            });
             try (ledger) {
                 Awaitility.await("the keys in the ledger")
                         .until(() -> Sql.is(connection, "SELECT count(*) > 1 FROM principals"));
@@ -189,10 +195,5 @@ final class TwoSites implements AutoCloseable {
     private EmbeddedPostgres startPostgres() throws IOException {
         return PostgresBinaries.start(
                 builder -> builder.setDataDirectory(folder.resolve("postgres")).setCleanDataDirectory(false));
-    }
-
-    private <T extends AutoCloseable> T keep(final T part) {
-        parts.push(part);
-        return part;
     }
 }
