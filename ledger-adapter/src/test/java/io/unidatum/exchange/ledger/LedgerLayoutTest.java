@@ -55,10 +55,9 @@ class LedgerLayoutTest {
     private final TestJournal scripted = new TestJournal();
     private final JournalScript script = new JournalScript(scripted);
 
-    /** The seed is chosen so that the history covers every case asserted here. */
     @Test
     void shouldShowTheSameRowsForARandomHistory() throws SQLException {
-        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LASTING_STOPS);
+        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LASTING_STOPS).withFixedFirms();
         exchange.run(1_800);
         final TestJournal journal = exchange.journal();
         journal.framesPerPoll(100);

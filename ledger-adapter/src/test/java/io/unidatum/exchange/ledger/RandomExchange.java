@@ -5,6 +5,9 @@ import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.OrderFlagsEncoder;
 import io.unidatum.exchange.sbe.common.OrderPlace;
+import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.SetVolumeTierDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
@@ -40,6 +43,20 @@ final class RandomExchange {
 
     TestJournal journal() {
         return journal;
+    }
+
+    /** Keeps the sub-accounts and fee tiers as they were opened, so that tier 1 always pays a rebate. */
+    RandomExchange withFixedFirms() {
+        history.omit(SetSubAccountDecoder.TEMPLATE_ID);
+        history.omit(SetFeeTierDecoder.TEMPLATE_ID);
+        history.omit(SetVolumeTierDecoder.TEMPLATE_ID);
+        return this;
+    }
+
+    /** Begins the history with {@link RandomHistory#freezeMaker}. */
+    RandomExchange withFrozenMaker() {
+        history.freezeMaker();
+        return this;
     }
 
     void run(final int commands) {

@@ -7,10 +7,18 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
+import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
+import io.unidatum.exchange.sbe.order.DepositDecoder;
+import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
+import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the random histories used to test journal readers cover every kind of event. */
@@ -37,22 +45,54 @@ class RandomHistoryTest {
                 (buffer, offset, length, first, count, hash, position) -> onFrame(buffer, offset));
         withFirms.run(COMMANDS);
 
-        assertThat(history.accepted().keySet())
-                .contains("limit", "iceberg", "IOC", "FOK", "market", "market by amount", "oco")
+        assertThat(accepted(history))
+                .contains("LIMIT", "ICEBERG", "IOC", "FOK", "MARKET", "MARKET_QUOTE", "OCO")
                 .contains("STOP", "STOP_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT", "TRAILING_STOP")
-                .contains("cancel", "amend", "mass cancel", "mass quote", "kill switch", "connection", "dead man")
-                .contains("rules", "limits", "deposit", "adjust", "state hash")
-                .contains("withdrawal rules", "withdraw", "withdrawal completed", "withdrawal failed")
+                .contains("CANCEL", "AMEND", "MASS_CANCEL", "MASS_QUOTE", "kill switch", "CONNECTION", "DEAD_MAN")
+                .contains("RULES", "LIMITS", "deposit", "adjust", "STATE_HASH")
+                .contains("WITHDRAWAL_RULES", "WITHDRAW", "withdrawal COMPLETED", "withdrawal FAILED")
                 .contains("status OPEN", "status HALTED", "status POST_ONLY", "status CANCEL_ONLY", "status AUCTION");
-        assertThat(withLists.accepted().keySet()).contains("OCO", "OTO", "BRACKET", "spending limit");
-        assertThat(withFirms.accepted().keySet()).contains("market fees", "protection", "transfer");
+        assertThat(accepted(withLists)).contains("list OCO", "list OTO", "list BRACKET", "SPENDING");
+        assertThat(accepted(withFirms)).contains("market fees", "PROTECTION", "TRANSFER");
         assertThat(templates)
                 .contains(10, 11, 12, 13, 14, 17, 18, 19, 20, 21, 22, 23, 24, 29, 30, 31, 32, 33)
                 .contains(40, 41, 42, 43, 44, 46, 47, 48, 49, 50)
                 .contains(60, 61, 62, 63, 64);
-        // The histories never include an operator's mass cancel, so that cancel reason does not occur.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(reasons)))
-                .containsOnly(CancelReason.OPERATOR, CancelReason.SBE_UNKNOWN, CancelReason.NULL_VAL);
+                .containsOnly(CancelReason.SBE_UNKNOWN, CancelReason.NULL_VAL);
+    }
+
+    private Set<String> accepted(final RandomHistory history) {
+        final Set<String> names = new TreeSet<>();
+        history.accepted().forEach(command -> names.add(nameOf(command)));
+        return names;
+    }
+
+    /** Names a command after its kind of step, or more precisely if that kind has several variants. */
+    private String nameOf(final RandomHistory.Accepted command) {
+        final DirectBuffer buffer = new UnsafeBuffer(command.message());
+        return switch (header.wrap(buffer, 0).templateId()) {
+            case KillSwitchDecoder.TEMPLATE_ID -> "kill switch";
+            case DepositDecoder.TEMPLATE_ID -> "deposit";
+            case AdjustBalanceDecoder.TEMPLATE_ID -> "adjust";
+            case SetMarketFeesDecoder.TEMPLATE_ID -> "market fees";
+            case EndWithdrawalDecoder.TEMPLATE_ID ->
+                "withdrawal "
+                        + new EndWithdrawalDecoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .state();
+            case SetInstrumentStatusDecoder.TEMPLATE_ID ->
+                "status "
+                        + new SetInstrumentStatusDecoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .status();
+            case NewOrderListDecoder.TEMPLATE_ID ->
+                "list "
+                        + new NewOrderListDecoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .listType();
+            default -> command.kind().name();
+        };
     }
 
     private void onFrame(final DirectBuffer buffer, final int offset) {

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.engine.PrincipalKey;
+import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.StepWriter.Input;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandGroupWriter;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Random;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Executes one random history on two state machines. One gets each command singly, and the other gets the gateway's
@@ -26,7 +30,7 @@ public final class GroupedHistory {
     private static final int LADDER_LEVELS = 700;
 
     private static final int MAX_BURST = 40;
-    private static final PrincipalKey GATEWAY = new PrincipalKey(RandomHistory.GATEWAY, 0, 0, 0);
+    private static final PrincipalKey GATEWAY = EngineFixture.GATEWAY;
 
     private final CommandGroupWriter group = new CommandGroupWriter();
     private final ExchangeStateMachine machine;
@@ -41,7 +45,7 @@ public final class GroupedHistory {
     public GroupedHistory(final long seed, final JournalSink single, final JournalSink grouped) {
         random = new Random(seed);
         machine = new ExchangeStateMachine(grouped);
-        history = new RandomHistory(seed, EncodingVersions.LAST, single, this::onCommand);
+        history = new RandomHistory(seed, EncodingVersions.LAST, single, this::onInput);
         sendGroup();
     }
 
@@ -61,20 +65,22 @@ public final class GroupedHistory {
         assertThat(machine.journalPosition()).isLessThan(history.machine().journalPosition());
     }
 
-    private void onCommand(
-            final long timeNs, final PrincipalKey principal, final DirectBuffer buffer, final int length) {
-        final boolean isFromGateway = principal.equals(GATEWAY);
-        if (!isFromGateway || timeNs != groupTimeNs) {
+    private void onInput(final Input input) {
+        // A group cannot contain a batch.
+        final boolean mayBeGrouped =
+                GATEWAY.equals(input.key()) && RandomHistory.templateOf(input.message()) != BatchDecoder.TEMPLATE_ID;
+        if (!mayBeGrouped || input.time() != groupTimeNs) {
             sendGroup();
         }
-        if (!isFromGateway) {
-            machine.onCommand(timeNs, principal, buffer, 0, length);
+        if (!mayBeGrouped) {
+            RandomHistory.apply(input, machine);
             return;
         }
         // The commands keep their request ids, so that the events' origins are the same in both journals.
-        while (!isGroupOpen || !group.add(buffer, 0, length, CommandIdentity.REQUEST_ID)) {
+        final DirectBuffer command = new UnsafeBuffer(input.message());
+        while (!isGroupOpen || !group.add(command, 0, command.capacity(), CommandIdentity.REQUEST_ID)) {
             sendGroup();
-            beginGroup(timeNs);
+            beginGroup(input.time());
         }
     }
 
@@ -101,7 +107,7 @@ public final class GroupedHistory {
         if (isGroupOpen) {
             isGroupOpen = false;
             nextNumber += group.count();
-            machine.onCommand(groupTimeNs, GATEWAY, group.buffer(), 0, group.length());
+            machine.onCommand(groupTimeNs, RandomHistory.SESSION, GATEWAY, group.buffer(), 0, group.length());
         }
     }
 }

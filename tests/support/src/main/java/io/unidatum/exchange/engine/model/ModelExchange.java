@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The reference model of the exchange. It turns encoded commands into responses, events and snapshot messages. */
-public final class ModelExchange {
+public final class ModelExchange implements ExchangeFacts {
     private static final long MAX_AHEAD = 30 * ModelState.SECOND;
 
     final ModelState state = new ModelState();
@@ -139,21 +139,22 @@ public final class ModelExchange {
         return requests.size();
     }
 
-    /** Returns the sequence of the last event, for use in generated AcknowledgeJournal commands. */
+    @Override
     public long lastSequence() {
         return state.lastSequence;
     }
 
-    /** Returns the journal's end position, for use in generated AcknowledgeJournal commands. */
+    @Override
     public long journalPosition() {
         return writer.endPosition();
     }
 
+    @Override
     public int encodingVersion() {
         return state.encodingVersion;
     }
 
-    /** An account's available base balance in an instrument, so that histories can test that boundary. */
+    @Override
     public long availableBase(final long account, final long instrument) {
         final ModelInstrument market = state.instruments.get(instrument);
         return market == null
@@ -161,11 +162,12 @@ public final class ModelExchange {
                 : state.available(state.accounts.get(account), market.base).longValueExact();
     }
 
+    @Override
     public boolean hasAccount(final long id) {
         return state.accounts.containsKey(id);
     }
 
-    /** The open orders sorted by id, so that histories can refer to them. */
+    @Override
     public List<OpenOrder> openOrders() {
         return state.orders(o -> true)
                 .map(o -> new OpenOrder(
@@ -173,7 +175,7 @@ public final class ModelExchange {
                 .toList();
     }
 
-    /** Returns an account's signed position, or 0 if it has none, so that histories can place reduce-only orders. */
+    @Override
     public long position(final long account, final long instrument) {
         final ModelAccount found = state.accounts.get(account);
         final ModelPosition position = found == null ? null : found.positions.get(instrument);
@@ -201,7 +203,7 @@ public final class ModelExchange {
     /** The fields of an open withdrawal that history generators need. The fee is held in addition to the amount. */
     public record OpenWithdrawal(long id, long account, long fee) {}
 
-    /** All open withdrawals by ascending id. */
+    @Override
     public List<OpenWithdrawal> openWithdrawals() {
         return state.withdrawals.stream()
                 .filter(w -> w.isOpen)
@@ -212,7 +214,7 @@ public final class ModelExchange {
     /** The fields of a sender that history generators need. */
     public record OpenSender(long epoch, long highestNumber) {}
 
-    /** Returns the latest sender of an account and actor, which are 0 for a gateway; null if there is none. */
+    @Override
     public OpenSender newestSender(final long account, final long actor) {
         return senders.byEpoch.descendingMap().values().stream()
                 .filter(sender -> sender.account == account && sender.actor == actor)
@@ -221,7 +223,7 @@ public final class ModelExchange {
                 .orElse(null);
     }
 
-    /** Whether an account has a logical connection that has not ended. */
+    @Override
     public boolean hasConnection(final long account, final long connectionId) {
         return hasAccount(account) && state.accounts.get(account).connections.containsKey(connectionId);
     }
