@@ -11,8 +11,8 @@ import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.engine.fixture.HistoryOpening;
 import io.unidatum.exchange.engine.fixture.MachineFacts;
-import io.unidatum.exchange.engine.fixture.Opening;
 import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.engine.fixture.RandomStep.Kind;
 import io.unidatum.exchange.engine.fixture.Response;
@@ -95,7 +95,7 @@ public final class RandomHistory {
         machine = new ExchangeStateMachine(journal);
         facts = new MachineFacts(machine);
         random = new Random(seed);
-        final EngineFixture opening = Opening.of(encodingVersion);
+        final EngineFixture opening = HistoryOpening.of(encodingVersion);
         for (final EngineFixture.Logged entry : opening.log) {
             execute(new Input(entry.time(), entry.key(), SESSION, entry.message(), false));
         }
