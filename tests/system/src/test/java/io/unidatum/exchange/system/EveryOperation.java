@@ -269,7 +269,8 @@ final class EveryOperation {
 
     private HttpResponse<String> send(final long account, final String method, final String path, final String body)
             throws IOException, InterruptedException {
-        RestRequest request = RestRequest.of(method, path, body == null ? "" : body).as(account);
+        RestRequest request =
+                RestRequest.of(method, path, body == null ? "" : body).as(account);
         if (session != null) {
             request = request.with("X-Session-Account", session).with("Cookie", cookie);
         }

@@ -62,10 +62,8 @@ class WholeSystemTest {
         try (WsConnection feed = openFeed(messages, followed)) {
             send(feed, "{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
             send(feed, "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/ETH\"}");
-            Await.until(
-                    "subscribed",
-                    SOON,
-                    () -> messages.stream().anyMatch(m -> m.path("type").asText().equals("subscribed")));
+            Await.until("subscribed", SOON, () -> messages.stream()
+                    .anyMatch(m -> m.path("type").asText().equals("subscribed")));
 
             final Trader seller = exchange.trader(1007);
             final Trader buyer = exchange.trader(1008);
@@ -89,10 +87,8 @@ class WholeSystemTest {
             assertThat(resting.text("status")).isEqualTo("partially_filled");
             assertThat(resting.text("remaining_quantity")).isEqualTo("6");
 
-            Await.until(
-                    "the trade on the WebSocket",
-                    SOON,
-                    () -> messages.stream().anyMatch(m -> m.toString().contains("\"" + tradeId + "\"")));
+            Await.until("the trade on the WebSocket", SOON, () -> messages.stream()
+                    .anyMatch(m -> m.toString().contains("\"" + tradeId + "\"")));
             final String expectedBook = "bids [] asks [[\"100\",\"6\"]]";
             Await.until("the book on the WebSocket", SOON, () -> expectedBook.equals(followed.toString()));
             assertThat(FollowedBook.describe(

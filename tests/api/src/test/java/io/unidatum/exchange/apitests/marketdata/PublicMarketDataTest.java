@@ -429,8 +429,8 @@ class PublicMarketDataTest {
         final List<Order> levels = new ArrayList<>();
         for (final int side : new int[] {BUY, SELL}) {
             book.get(side == BUY ? "bids" : "asks")
-                    .forEach(level -> levels.add(new Order(
-                            side, FollowedBook.units(level.get(0)), FollowedBook.units(level.get(1)), 0)));
+                    .forEach(level -> levels.add(
+                            new Order(side, FollowedBook.units(level.get(0)), FollowedBook.units(level.get(1)), 0)));
         }
         return levels;
     }

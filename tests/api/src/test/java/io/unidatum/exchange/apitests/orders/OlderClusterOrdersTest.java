@@ -59,8 +59,7 @@ class OlderClusterOrdersTest {
                 maker.loggedOn();
                 SmallestOrderTest.assertTooSmall(maker.call(SmallestOrderTest.order(DEC_BTC, 900, 1, "")));
                 final var batch = maker.submitBatch(
-                        SmallestOrderTest.order(DEC_BTC, 900, 1, ""),
-                        SmallestOrderTest.order(DEC_BTC, 1_000, 1, ""));
+                        SmallestOrderTest.order(DEC_BTC, 900, 1, ""), SmallestOrderTest.order(DEC_BTC, 1_000, 1, ""));
                 SmallestOrderTest.assertTooSmall(batch.get(0).join());
                 assertThat(batch.get(1).join().reason()).isEqualTo(RejectReason.NONE);
             }

@@ -56,7 +56,8 @@ final class Audience implements AutoCloseable {
             }
             Future.all(opening).await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
-        Await.until("every WebSocket shows bids", TIMEOUT, () -> viewers.stream().allMatch(Viewer::hasBids));
+        Await.until(
+                "every WebSocket shows bids", TIMEOUT, () -> viewers.stream().allMatch(Viewer::hasBids));
     }
 
     /** Tries to open one more socket, and returns the HTTP status of its handshake. */

@@ -30,8 +30,7 @@ public final class NoMajority extends Kill {
         String wrong = null;
         try {
             Await.until("an order is refused", DETECTION_TIMEOUT, () -> {
-                final RestResponse response =
-                        exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
+                final RestResponse response = exchange.trader(ACCOUNT).place(Trader.limit("DEC/USD", "buy", "1", "90"));
                 last[0] = response.status() + " " + response.errorCode();
                 return response.status() == REFUSED && !response.errorCode().isEmpty();
             });

@@ -87,12 +87,11 @@ public final class FeedWitness implements AutoCloseable {
                 return;
             }
             final URI uri = URI.create("ws://" + exchange.host() + ":" + port + "/");
-            WsConnection.open(exchange.http().newWebSocketBuilder(), uri, this)
-                    .whenComplete((opened, failure) -> {
-                        if (failure != null) {
-                            connectLater();
-                        }
-                    });
+            WsConnection.open(exchange.http().newWebSocketBuilder(), uri, this).whenComplete((opened, failure) -> {
+                if (failure != null) {
+                    connectLater();
+                }
+            });
         }
 
         void abort() {
