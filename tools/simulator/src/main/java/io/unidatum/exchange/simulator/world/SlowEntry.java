@@ -1,6 +1,7 @@
 package io.unidatum.exchange.simulator.world;
 
 import io.unidatum.exchange.engine.JournalSink;
+import io.unidatum.exchange.engine.journal.FrameSink;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.node.service.ExchangeService;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +42,24 @@ public final class SlowEntry {
         durationNs = 0;
     }
 
+    /** Intercepts the call from the service to the journal. A call is matched by its receiver's declared type. */
     @Replaces(JournalSink.class)
     public static void onFrame(
             final JournalSink sink,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final long firstSequence,
+            final int count,
+            final long chainHashAfter,
+            final long positionAfter) {
+        onFrame((FrameSink) sink, buffer, offset, length, firstSequence, count, chainHashAfter, positionAfter);
+    }
+
+    /** Intercepts the call from the state machine to the service. */
+    @Replaces(FrameSink.class)
+    public static void onFrame(
+            final FrameSink sink,
             final DirectBuffer buffer,
             final int offset,
             final int length,
