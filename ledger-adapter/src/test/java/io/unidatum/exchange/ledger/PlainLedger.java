@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
+import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -223,9 +224,11 @@ final class PlainLedger implements JournalHandler {
                 balance(sequence, 2, asset, event.houseAvailable(), event.houseHeld());
             }
             withdrawal.networkFee = Long.toString(event.networkFee());
-            withdrawal.transaction = HexFormat.of()
-                            .toHexDigits(Long.reverseBytes(event.transactionId().w0()))
-                    + "0".repeat(48);
+            final Hash256Decoder id = event.transactionId();
+            withdrawal.transaction = "";
+            for (final long word : new long[] {id.w0(), id.w1(), id.w2(), id.w3()}) {
+                withdrawal.transaction += HexFormat.of().toHexDigits(Long.reverseBytes(word));
+            }
             entry(sequence, event.account(), asset, -event.amount(), 5);
             entry(sequence, -3, asset, event.amount(), 5);
             entry(sequence, event.account(), asset, -event.fee(), 2);
