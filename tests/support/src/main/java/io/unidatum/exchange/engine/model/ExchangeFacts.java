@@ -5,7 +5,7 @@ import io.unidatum.exchange.engine.model.ModelExchange.OpenSender;
 import io.unidatum.exchange.engine.model.ModelExchange.OpenWithdrawal;
 import java.util.List;
 
-/** What the generator of random histories must know about an exchange, so that its commands suit the current state. */
+/** Exposes the state that the generator of random histories reads to choose suitable commands. */
 public interface ExchangeFacts {
     /** Returns the active encoding version. */
     int encodingVersion();

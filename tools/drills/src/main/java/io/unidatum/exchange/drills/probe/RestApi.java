@@ -134,7 +134,7 @@ final class RestApi {
                 .onComplete(result -> completed.add(new Attempt(address, result))));
     }
 
-    /** Each attempt is signed anew, because a signature expires before the retries end. */
+    /** Signs each attempt separately, because a signature can expire before the last retry. */
     private static RestRequest sign(final Request request) {
         final RestRequest plain = RestRequest.of(request.method().name(), "/api/v1" + request.path(), request.body())
                 .withJsonType()
