@@ -187,6 +187,7 @@ public final class Benchmarks implements TaskCatalogue {
                         TURNS        turns of each build; default: 1
                         FROM         a commit or a distribution's folder: that build also runs beside this one
                         PREPARE      no: do not bring the builds' class caches up to date; default: yes
+                        JVM_PROFILE  server: production's options, with figures named feed.server.*; default: small
                         FOLDER       folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,

@@ -34,10 +34,12 @@ public final class FeedProgram {
                 runTurn("Turn " + turn + " of " + turns + ": ", earlier);
             }
         }
-        print("feed.", limits);
-        print("feed.", alone);
+        // The benchmarks' page shows both profiles, so their figures need different names.
+        final String prefix = settings.word("JVM_PROFILE", "small").equals("server") ? "feed.server." : "feed.";
+        print(prefix, limits);
+        print(prefix, alone);
         if (!compared.own().isEmpty()) {
-            print("feed.compared.", compared);
+            print(prefix + "compared.", compared);
         }
     }
 
