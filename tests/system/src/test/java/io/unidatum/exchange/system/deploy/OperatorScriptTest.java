@@ -1,0 +1,68 @@
+package io.unidatum.exchange.system.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests {@code deploy/exchange operator} while no exchange runs. */
+class OperatorScriptTest {
+    private static final Path SCRIPT = Path.of("../../deploy/exchange").toAbsolutePath();
+
+    @TempDir
+    private Path folder;
+
+    private record Result(int status, String output) {}
+
+    @ParameterizedTest
+    @CsvSource({
+        "--help, reconcile",
+        "admin deposit -h, --id",
+        "--version, exchange",
+        "manual errors#IN_DOUBT, IN_DOUBT",
+        "config --markdown, NODE_HEAP_MB",
+        "config --example, NODE_HEAP_MB"
+    })
+    void shouldPrintHelpWithoutAnExchange(final String arguments, final String expected) throws Exception {
+        final Result result = operator(arguments);
+
+        assertThat(result.status()).as(result.output()).isZero();
+        assertThat(result.output()).contains(expected);
+    }
+
+    @Test
+    void shouldRefuseACommandThatNeedsAnExchange() throws Exception {
+        final Result result = operator("admin halt all");
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.output()).contains("no exchange runs");
+    }
+
+    private Result operator(final String arguments) throws IOException, InterruptedException {
+        // The script must not find the containers of a developer's own exchange.
+        final Path docker = Files.writeString(folder.resolve("docker"), "#!/bin/sh\nexit 1\n");
+        Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
+
+        final List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "operator"));
+        command.addAll(List.of(arguments.split(" ")));
+        final ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        builder.environment().put("DATA_DIR", folder.resolve("data").toString());
+        final Path settings = Files.writeString(folder.resolve("settings"), "");
+        builder.environment().put("EXCHANGE_ENV_FILE", settings.toString());
+
+        final Process process = builder.start();
+        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return new Result(process.waitFor(), output);
+    }
+}
