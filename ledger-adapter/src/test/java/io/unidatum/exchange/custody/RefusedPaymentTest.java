@@ -38,7 +38,10 @@ class RefusedPaymentTest extends PayingHarness {
 
     @AfterEach
     void closeNode() {
-        node.close();
+        // Without anvil, the test is skipped before the node exists.
+        if (node != null) {
+            node.close();
+        }
     }
 
     @Test

@@ -35,7 +35,10 @@ class SweepReplacementTest extends PayingHarness {
 
     @AfterEach
     void closeNode() {
-        node.close();
+        // Without anvil, the test is skipped before the node exists.
+        if (node != null) {
+            node.close();
+        }
     }
 
     @Test
