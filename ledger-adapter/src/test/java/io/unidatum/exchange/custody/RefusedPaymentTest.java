@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,10 @@ class RefusedPaymentTest extends PayingHarness {
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private volatile String filter = FILTERED.substring(2);
     private volatile boolean haveFeesRisen;
+
+    @AutoClose
     private FaultyNode node;
+
     private PayoutViews views;
 
     @BeforeEach
@@ -34,14 +37,6 @@ class RefusedPaymentTest extends PayingHarness {
         node = new FaultyNode(this::respond);
         restart("", node.url());
         views = new PayoutViews(dataSource, ALICE);
-    }
-
-    @AfterEach
-    void closeNode() {
-        // Without anvil, the test is skipped before the node exists.
-        if (node != null) {
-            node.close();
-        }
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.unidatum.exchange.anvil.Responder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +22,8 @@ class SweepReplacementTest extends PayingHarness {
 
     private final AtomicInteger underpriced = new AtomicInteger();
     private volatile String stuck;
+
+    @AutoClose
     private FaultyNode node;
 
     @BeforeEach
@@ -31,14 +33,6 @@ class SweepReplacementTest extends PayingHarness {
         backUp();
         anvil.pay(address(ALICE), ETHER);
         mineUntil(() -> stuck != null, true);
-    }
-
-    @AfterEach
-    void closeNode() {
-        // Without anvil, the test is skipped before the node exists.
-        if (node != null) {
-            node.close();
-        }
     }
 
     @Test
