@@ -3,24 +3,14 @@ package io.unidatum.exchange.gateway.core.auth;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.api.Digits;
-import io.unidatum.exchange.runtime.Hmac;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * Authenticates requests. The signature is the HMAC-SHA256, under the API key's secret, of
- * {@code timestamp \n METHOD \n path-with-query \n body}. An Idempotency-Key, if present, precedes the body on a line
- * of its own, so that it cannot be added, changed or removed in a captured request. Thread safe.
+ * Identifies callers by API key, browser session or test account. The protocol decides what a signature covers. Thread
+ * safe.
  */
 public final class Authenticator {
-    /** Maximum difference between a request's timestamp and the local clock, in either direction. */
-    public static final long WINDOW_MS = 10_000;
-
-    private static final int MAX_DIGITS = 20;
-    private static final byte[] NOTHING = {};
-
     private final KeyCheck keys;
     private final TestAccounts testAccounts;
     private final LongSupplier clockMs;
@@ -64,61 +54,50 @@ public final class Authenticator {
         return testAccounts.enabled();
     }
 
+    /** The time against which timestamps are checked, in milliseconds since the epoch. */
+    public long nowMs() {
+        return clockMs.getAsLong();
+    }
+
     /**
-     * Verifies the credentials and returns the caller.
+     * Returns the caller for credentials without a signature: that of a browser session, or else a test account.
      *
-     * @param idempotencyKey null if there is none.
-     * @param body the raw request body; empty if there is none.
-     * @throws ApiException 401 if the credentials are missing or invalid, 403 if they are not allowed for this address
-     *     or account, 503 if the keys are still loading.
+     * @throws ApiException SESSION_ENDED, OTHER_SESSION or STARTING for a session; otherwise as
+     *     {@link TestAccounts#caller} does.
      */
-    public Caller authenticate(
-            final Credentials credentials,
-            final String method,
-            final String path,
-            final String idempotencyKey,
-            final byte[] body) {
-        if (!credentials.hasSignature()) {
-            return credentials.session() == null
-                    ? testAccounts.caller(credentials.testAccount())
-                    : sessions.caller(credentials.session(), credentials.testAccount());
-        }
-        if (credentials.apiKey() == null || credentials.timestamp() == null || credentials.signature() == null) {
-            throw refused("MISSING_CREDENTIALS", "a signed request needs X-API-Key, X-Timestamp and X-Signature");
-        }
-        final long timestampMs = number(credentials.timestamp(), "X-Timestamp");
-        final long ageMs = clockMs.getAsLong() - timestampMs;
-        if (ageMs > WINDOW_MS || ageMs < -WINDOW_MS) {
-            throw refused(
-                    "STALE_TIMESTAMP",
-                    "X-Timestamp is more than 10 s from the exchange's clock: send milliseconds since 1970 and set your"
-                            + " clock; the exchange's is at " + clockMs.getAsLong());
-        }
-        final ApiKeyView key = keys.find(number(credentials.apiKey(), "X-API-Key"));
+    public Caller unsignedCaller(final Credentials credentials) {
+        return credentials.session() == null
+                ? testAccounts.caller(credentials.testAccount())
+                : sessions.caller(credentials.session(), credentials.testAccount());
+    }
+
+    /**
+     * Checks an API key, the signature and the client's address, in that order.
+     *
+     * @param signature null if it is malformed.
+     * @param isSignedBy tests the signature against a candidate secret.
+     * @return null if the signature is malformed or wrong.
+     * @throws ApiException INVALID_API_KEY (STARTING while the keys are loading) or ADDRESS_NOT_ALLOWED.
+     */
+    public Caller signedCaller(
+            final long apiKeyId, final String address, final byte[] signature, final Predicate<byte[]> isSignedBy) {
+        final ApiKeyView key = keys.find(apiKeyId);
         if (key == null) {
             throw refusedKey("INVALID_API_KEY", "this API key does not exist or is disabled");
         }
-        final byte[] signature = ApiSecrets.parseSignature(credentials.signature());
-        final byte[] head = ascii(credentials.timestamp() + "\n" + method + "\n" + path + "\n");
-        final byte[] id = idempotencyKey == null ? NOTHING : ascii(idempotencyKey + "\n");
-        if (signature == null
-                || !keys.isSigned(key, secret -> MessageDigest.isEqual(Hmac.of(secret, head, id, body), signature))) {
-            throw refusedKey(
-                    "INVALID_SIGNATURE",
-                    "X-Signature is not the HMAC-SHA256 of timestamp, method, path and body under this key's secret:"
-                            + " see /docs/rest-api#authentication");
+        if (signature == null || !keys.isSigned(key, isSignedBy)) {
+            return null;
         }
-        if (!keys.isAllowedFrom(key, credentials.address())) {
+        if (!keys.isAllowedFrom(key, address)) {
             throw ApiError.forbidden(
                     "ADDRESS_NOT_ALLOWED",
-                    "this API key cannot be used from " + credentials.address()
-                            + ", only from the addresses that it allows");
+                    "this API key cannot be used from " + address + ", only from the addresses that it allows");
         }
         return Caller.ofKey(key, signature);
     }
 
     /**
-     * Returns the browser session by which {@link #authenticate} accepts these credentials; null if they are those of
+     * Returns the browser session by which {@link #unsignedCaller} accepts these credentials; null if they are those of
      * an API key or a test account.
      *
      * @throws ApiException 401 if the session has ended.
@@ -136,34 +115,15 @@ public final class Authenticator {
         return keys.isUnchanged(caller);
     }
 
-    private static long number(final String text, final String header) {
-        if (!Digits.areOnly(text, MAX_DIGITS)) {
-            throw refused("INVALID_CREDENTIALS", header + " is not a number");
-        }
-        try {
-            return Long.parseUnsignedLong(text);
-        } catch (final NumberFormatException ex) {
-            throw refused("INVALID_CREDENTIALS", header + " is out of range");
-        }
-    }
-
-    private static byte[] ascii(final String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     /**
      * Returns 503 instead of 401 while the keys are loading, because the key may have been created, enabled or rotated
      * in the meantime.
      */
-    private ApiException refusedKey(final String code, final String message) {
+    public ApiException refusedKey(final String code, final String message) {
         return keys.isComplete()
-                ? refused(code, message)
+                ? ApiError.unauthenticated(code, message)
                 : ApiError.unavailable(
                         "STARTING",
                         "the gateway is still starting and does not know all API keys yet: try again in a moment");
-    }
-
-    private static ApiException refused(final String code, final String message) {
-        return ApiError.unauthenticated(code, message);
     }
 }

@@ -21,7 +21,8 @@ public record Credentials(
         return new Credentials(apiKey, timestamp, signature, testAccount, session, clientAddress);
     }
 
-    boolean hasSignature() {
+    /** Whether any part of a signed request is present. */
+    public boolean hasSignature() {
         return apiKey != null || timestamp != null || signature != null;
     }
 }

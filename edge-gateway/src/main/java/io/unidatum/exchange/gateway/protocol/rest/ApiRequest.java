@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.vertx.core.Context;
@@ -220,8 +221,8 @@ final class ApiRequest {
         final HttpServerRequest request = ctx.request();
         final Credentials credentials =
                 SessionCookie.credentials(request).from(ClientAddress.of(request, authenticator.isBehindProxy()));
-        final Caller caller =
-                authenticator.authenticate(credentials, request.method().name(), request.uri(), idempotencyKey, body);
+        final Caller caller = RequestSignatures.authenticate(
+                authenticator, credentials, request.method().name(), request.uri(), idempotencyKey, body);
         ctx.put(ACCOUNT, caller.account());
         return caller;
     }

@@ -19,6 +19,7 @@ import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.vertx.core.MultiMap;
@@ -99,8 +100,8 @@ final class EarlyRefusals {
         final String key = RequestId.checkKey(headers.get("Idempotency-Key"));
         final Credentials credentials = SessionCookie.credentials(headers, null)
                 .from(ClientAddress.of(headers, peer, authenticator.isBehindProxy()));
-        final Caller caller =
-                Access.TRADE.require(authenticator.authenticate(credentials, HttpMethod.POST.name(), PATH, key, body));
+        final Caller caller = Access.TRADE.require(
+                RequestSignatures.authenticate(authenticator, credentials, HttpMethod.POST.name(), PATH, key, body));
         return new CommandOrigin(caller, RequestId.of(caller, key), 0);
     }
 }

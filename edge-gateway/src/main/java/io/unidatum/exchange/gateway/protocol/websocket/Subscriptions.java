@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Subscription;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -134,8 +135,13 @@ public final class Subscriptions {
             throw new ApiException(409, "ALREADY_CONNECTED", "log out first: this socket holds a logical connection");
         }
         // The signature covers the connection id, so a captured message cannot be replayed on another connection.
-        final Caller caller = core.authenticator()
-                .authenticate(message.credentials().from(connection.address()), "AUTH", connection.id(), null, NO_BODY);
+        final Caller caller = RequestSignatures.authenticate(
+                core.authenticator(),
+                message.credentials().from(connection.address()),
+                "AUTH",
+                connection.id(),
+                null,
+                NO_BODY);
         if (!caller.mayRead()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -38,10 +39,10 @@ class AuthenticatorTest {
     void shouldNotRejectAKeyBeforeAllKeysAreKnown() {
         final Credentials unknown = new Credentials("43", "1700000000000", "00", null);
         keys.completeWhen(() -> false);
-        assertThatThrownBy(() -> authenticator.authenticate(unknown, "GET", "/", null, BODY))
+        assertThatThrownBy(() -> RequestSignatures.authenticate(authenticator, unknown, "GET", "/", null, BODY))
                 .hasMessageContaining("STARTING");
         keys.completeWhen(() -> true);
-        assertThatThrownBy(() -> authenticator.authenticate(unknown, "GET", "/", null, BODY))
+        assertThatThrownBy(() -> RequestSignatures.authenticate(authenticator, unknown, "GET", "/", null, BODY))
                 .hasMessageContaining("INVALID_API_KEY");
     }
 
@@ -65,13 +66,13 @@ class AuthenticatorTest {
                     .formatHex(
                             Hmac.of(new ApiSecrets(master).secretOf(42, 3), bytes("1700000000000\nPOST\n/\n"), BODY));
             final Credentials signed = new Credentials("42", "1700000000000", signature, null);
-            assertThat(authenticator(new ApiSecrets(next, MASTER))
-                            .authenticate(signed, "POST", "/", null, BODY)
+            assertThat(RequestSignatures.authenticate(
+                                    authenticator(new ApiSecrets(next, MASTER)), signed, "POST", "/", null, BODY)
                             .account())
                     .isEqualTo(1007);
             if (master == MASTER) {
-                assertThatThrownBy(
-                                () -> authenticator(new ApiSecrets(next)).authenticate(signed, "POST", "/", null, BODY))
+                assertThatThrownBy(() -> RequestSignatures.authenticate(
+                                authenticator(new ApiSecrets(next)), signed, "POST", "/", null, BODY))
                         .hasMessageContaining("INVALID_SIGNATURE");
             }
         }
@@ -79,7 +80,8 @@ class AuthenticatorTest {
 
     @Test
     void shouldAcceptAProperSignature() {
-        final Caller caller = authenticator.authenticate(
+        final Caller caller = RequestSignatures.authenticate(
+                authenticator,
                 new Credentials(
                         "42",
                         "1700000000000",
@@ -97,7 +99,8 @@ class AuthenticatorTest {
 
     @Test
     void shouldAcceptASignatureOverAnIdempotencyKey() {
-        final Caller caller = authenticator.authenticate(
+        final Caller caller = RequestSignatures.authenticate(
+                authenticator,
                 new Credentials(
                         "42",
                         "1700000000000",
@@ -140,7 +143,8 @@ class AuthenticatorTest {
                             ApiException.class,
                             ex -> assertThat(ex.error().status()).isEqualTo(403));
         }
-        assertThatThrownBy(() -> authenticator.authenticate(Credentials.NONE, "GET", "/", null, new byte[0]))
+        assertThatThrownBy(() ->
+                        RequestSignatures.authenticate(authenticator, Credentials.NONE, "GET", "/", null, new byte[0]))
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         ex -> assertThat(ex.error().status()).isEqualTo(401));
@@ -156,7 +160,8 @@ class AuthenticatorTest {
             final String idempotencyKey,
             final byte[] body) {
         final Credentials credentials = new Credentials(apiKey, timestamp, signature, null);
-        assertThatThrownBy(() -> authenticator.authenticate(credentials, method, path, idempotencyKey, body))
+        assertThatThrownBy(() ->
+                        RequestSignatures.authenticate(authenticator, credentials, method, path, idempotencyKey, body))
                 .isInstanceOfSatisfying(ApiException.class, ex -> {
                     assertThat(ex.error().code()).isEqualTo(code);
                     assertThat(ex.error().status()).isEqualTo(401);
