@@ -55,8 +55,8 @@ public final class AccountFacts {
      * Queries an account once the read model has reached a sequence.
      *
      * @param query runs on the read model's thread.
-     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout, or 404 if
-     *     the account does not exist.
+     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} SEQUENCE_NOT_REACHED or
+     *     STARTING on timeout, or UNKNOWN_ACCOUNT if the account does not exist.
      */
     public static <T> CompletableFuture<T> query(
             final ReadModel readModel,
@@ -67,18 +67,18 @@ public final class AccountFacts {
         return readModel.query(account, minSequence, wait, view -> query.apply(new AccountFacts(view, account)));
     }
 
-    /** Whether the account exists. Other queries about an unknown account fail with 404. */
+    /** Whether the account exists. Other queries about an unknown account fail with UNKNOWN_ACCOUNT. */
     public boolean exists() {
         return view.account(id) != null;
     }
 
-    /** Fails with 404 if there is no such account. */
+    /** Fails with UNKNOWN_ACCOUNT if there is no such account. */
     public AccountFacts require() {
         account();
         return this;
     }
 
-    /** Fails with 403 if this account is a sub-account. */
+    /** Fails with MASTER_ACCOUNT_ONLY if this account is a sub-account. */
     public AccountFacts requireMaster() {
         if (isSubAccount()) {
             throw RejectTable.of(RejectReason.MASTER_ACCOUNT_ONLY).exception();
@@ -197,7 +197,7 @@ public final class AccountFacts {
         return account().fundsSequence();
     }
 
-    /** Fails with 404 unless the asset exists. The name must be in upper case. */
+    /** Fails with UNKNOWN_ASSET unless the asset exists. The name must be in upper case. */
     public void requireAsset(final String name) {
         account();
         ReadModel.requireAsset(view, name);

@@ -30,7 +30,10 @@ public final class FirmFacts {
                 .toList();
     }
 
-    /** Returns a sub-account of this account. Any other id fails with 404, so as not to reveal whether it exists. */
+    /**
+     * Returns a sub-account of this account. Any other id fails with UNKNOWN_SUB_ACCOUNT, so as not to reveal whether
+     * it exists.
+     */
     public AccountFacts subAccount(final long id) {
         final AccountView sub = view.account(id);
         if (sub == null || sub == account || sub.master() != account) {

@@ -102,7 +102,7 @@ public final class ClientIdAliases implements AutoCloseable {
      * Finds the order that a name means.
      *
      * @param own the newest order that was placed under this name, or null.
-     * @return null only if it is certain that there is none; otherwise fails with 503 HISTORY_UNAVAILABLE.
+     * @return null only if it is certain that there is none; otherwise fails with HISTORY_UNAVAILABLE.
      */
     public CompletableFuture<OrderRecord> find(
             final long account, final Kind kind, final String name, final OrderRecord own) {

@@ -32,7 +32,7 @@ public enum Access {
     /**
      * Checks that the caller has this access.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if not.
+     * @throws io.unidatum.exchange.gateway.api.ApiException NOT_PERMITTED if not.
      */
     public Caller require(final Caller caller) {
         if (!isGrantedTo(caller)) {

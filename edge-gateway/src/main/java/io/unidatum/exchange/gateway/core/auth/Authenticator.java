@@ -100,7 +100,7 @@ public final class Authenticator {
      * Returns the browser session by which {@link #unsignedCaller} accepts these credentials; null if they are those of
      * an API key or a test account.
      *
-     * @throws ApiException 401 if the session has ended.
+     * @throws ApiException SESSION_ENDED if the session has ended.
      */
     public SessionTokens.Session sessionOf(final Credentials credentials) {
         return credentials.hasSignature() || credentials.session() == null
@@ -116,8 +116,8 @@ public final class Authenticator {
     }
 
     /**
-     * Returns 503 instead of 401 while the keys are loading, because the key may have been created, enabled or rotated
-     * in the meantime.
+     * Returns STARTING instead of the given error while the keys are loading, because the key may have been created,
+     * enabled or rotated in the meantime.
      */
     public ApiException refusedKey(final String code, final String message) {
         return keys.isComplete()

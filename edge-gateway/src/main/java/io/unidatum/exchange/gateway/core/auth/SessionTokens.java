@@ -44,7 +44,7 @@ public final class SessionTokens {
      * Verifies a session token.
      *
      * @return null if the token is invalid or the session has ended.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 503 if the keys are still loading.
+     * @throws io.unidatum.exchange.gateway.api.ApiException STARTING if the keys are still loading.
      */
     public Session find(final String text) {
         final Matcher parts = FORMAT.matcher(text);

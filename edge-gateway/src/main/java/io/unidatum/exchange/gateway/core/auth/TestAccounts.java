@@ -14,7 +14,8 @@ public record TestAccounts(boolean enabled, long first, int count) {
      * Returns the caller of a request without credentials.
      *
      * @param named the decimal account id, or null for the default.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 401 outside the development mode, 403 for another account.
+     * @throws io.unidatum.exchange.gateway.api.ApiException MISSING_CREDENTIALS outside the development mode,
+     *     NOT_A_TEST_ACCOUNT for another account.
      */
     public Caller caller(final String named) {
         if (!enabled) {

@@ -67,7 +67,7 @@ public final class ArchivedPeriods {
                 .reduce(0, Math::max);
     }
 
-    /** Fails with 410 HISTORY_ARCHIVED unless all events from a sequence on can be replayed. */
+    /** Fails with HISTORY_ARCHIVED unless all events from a sequence on can be replayed. */
     public void requireEventsFrom(final long sequence) {
         if (Math.max(1, sequence) <= lastSequence()) {
             throw ApiError.gone(
@@ -82,7 +82,7 @@ public final class ArchivedPeriods {
                 Stream.concat(periods.stream(), other.periods.stream()).toList());
     }
 
-    /** Fails with 410 HISTORY_ARCHIVED if rows of a span may be missing. */
+    /** Fails with HISTORY_ARCHIVED if rows of a span may be missing. */
     void requireNone(final TimedTable table, final Span span) {
         final ArchiveGap gap = gap(table, span, true);
         if (gap != null) {

@@ -69,7 +69,7 @@ public enum CandleInterval {
     /**
      * Parses a required interval name.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 INVALID_INTERVAL if there is none of that name.
+     * @throws io.unidatum.exchange.gateway.api.ApiException INVALID_INTERVAL if there is none of that name.
      */
     public static CandleInterval require(final String text) {
         final CandleInterval interval = of(text);

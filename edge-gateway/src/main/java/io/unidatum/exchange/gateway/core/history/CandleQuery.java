@@ -69,7 +69,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
     }
 
     /**
-     * Fails with 410 HISTORY_ARCHIVED if trades in the requested window have been archived. This affects only
+     * Fails with HISTORY_ARCHIVED if trades in the requested window have been archived. This affects only
      * one-second candles, which are computed from trades. Longer candles are stored and never archived.
      */
     private void requireTrades(final Connection connection) throws SQLException {

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Runs historical queries against PostgreSQL on a small thread pool.
  *
  * <p>Each query names a journal sequence that the ledger must have stored. It waits a bounded time for that, unless its
- * result is already final, and fails with 503 HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
+ * result is already final, and fails with HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
  * and run while the database is down. Thread safe.
  */
 public final class History implements AutoCloseable {
@@ -92,7 +92,7 @@ public final class History implements AutoCloseable {
         return run(connection -> connection.isValid(1));
     }
 
-    /** An account's order; null if there is none. Fails with 410 HISTORY_ARCHIVED if it may be in the archive. */
+    /** An account's order; null if there is none. Fails with HISTORY_ARCHIVED if it may be in the archive. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
         return query(need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
@@ -200,7 +200,7 @@ public final class History implements AutoCloseable {
 
     /**
      * Runs a query once the ledger has caught up, and asks it to commit what it is holding back. Fails with an
-     * {@link ApiException} 503 on error or timeout.
+     * {@link ApiException} HISTORY_UNAVAILABLE on error or timeout.
      */
     public <T> CompletableFuture<T> query(final Need need, final SqlQuery<T> query) {
         return queryWhen(

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds an account's orders in the read model or, if they have been evicted, in PostgreSQL. It reports an order as
- * absent only if that is certain, and otherwise fails with 503 HISTORY_UNAVAILABLE. Thread safe.
+ * absent only if that is certain, and otherwise fails with HISTORY_UNAVAILABLE. Thread safe.
  */
 public final class OrderFinder {
     private final ReadModel readModel;

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Queries the trading history, with the same results on every gateway. Data comes from PostgreSQL, and from the live
  * feeds if it is not stored yet. A query that cannot be complete up to the present either fails with an
- * {@link io.unidatum.exchange.gateway.api.ApiException} 503 or sets {@link Page#warning}. Futures may complete on any
- * thread. Thread safe.
+ * {@link io.unidatum.exchange.gateway.api.ApiException} such as HISTORY_UNAVAILABLE or sets {@link Page#warning}.
+ * Futures may complete on any thread. Thread safe.
  */
 public interface TradingHistory {
     /** Maximum rows per query. */

@@ -165,12 +165,12 @@ public final class MarketHub {
         return markets.computeIfAbsent(instrumentId, id -> new LiveMarket(id, orders, backlogs));
     }
 
-    /** Returns a market, or fails with 503 if its book has not been received yet. */
+    /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if its book has not been received yet. */
     public LiveMarket require(final Instrument instrument) {
         return require(instrument, LiveMarket::isKnown);
     }
 
-    /** Returns a market, or fails with 503 if it does not have the data that is needed. */
+    /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if it does not have the data that is needed. */
     LiveMarket require(final Instrument instrument, final Predicate<LiveMarket> hasData) {
         final LiveMarket market = market(instrument);
         if (!hasData.test(market)) {

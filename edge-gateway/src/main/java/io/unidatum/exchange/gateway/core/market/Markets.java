@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 
 /** Gives any thread access to the market hub by running queries on its event loop. */
 public record Markets(MarketHub hub, Executor loop) {
-    /** Queries a market. Fails with 503 if its book has not been received yet. */
+    /** Queries a market. Fails with MARKET_DATA_UNAVAILABLE if its book has not been received yet. */
     public <T> CompletableFuture<T> query(final Instrument instrument, final Function<LiveMarket, T> query) {
         return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
-    /** Queries several markets, omitting those that lack the data. Fails with 503 if all do. */
+    /** Queries several markets, omitting those that lack the data. Fails with MARKET_DATA_UNAVAILABLE if all do. */
     public <T> CompletableFuture<List<T>> queryAll(
             final List<Instrument> instruments,
             final Predicate<LiveMarket> hasData,

@@ -19,7 +19,7 @@ public final class AccountRequests {
     /**
      * Reads a side.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is neither buy nor sell.
+     * @throws io.unidatum.exchange.gateway.api.ApiException INVALID_SIDE if it is neither buy nor sell.
      */
     public static Side side(final String text) {
         return OrderEnums.side(text);
@@ -29,7 +29,7 @@ public final class AccountRequests {
      * Parses a dead-man timer request.
      *
      * @return the timeout in ms; 0 disables the timer.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if it is not 0 or 1 s to 1 day.
+     * @throws io.unidatum.exchange.gateway.api.ApiException INVALID_FIELD if it is not 0 or 1 s to 1 day.
      */
     public static long timeoutMs(final ObjectNode json) {
         BodyFields.TIMER.rejectUnknown(json);
@@ -47,7 +47,8 @@ public final class AccountRequests {
      * Parses the reason of a kill switch request.
      *
      * @param json the client's object, may be empty.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 unless it is 1 to 64 printable ASCII characters.
+     * @throws io.unidatum.exchange.gateway.api.ApiException INVALID_FIELD unless it is 1 to 64 printable ASCII
+     *     characters.
      */
     public static String killReason(final ObjectNode json) {
         BodyFields.KILL_SWITCH.rejectUnknown(json);

@@ -20,7 +20,7 @@ public final class BatchParser {
      * Parses a batch. An invalid entry gets its own error and does not affect the others.
      *
      * @return 1 to {@link CommandRules#MAX_BATCH_COMMANDS} entries in the client's order.
-     * @throws ApiException 400 if {@code orders} is not an array of that size.
+     * @throws ApiException INVALID_BATCH if {@code orders} is not an array of that size.
      */
     public List<BatchEntry> parse(final ObjectNode json) {
         BodyFields.BATCH.rejectUnknown(json);

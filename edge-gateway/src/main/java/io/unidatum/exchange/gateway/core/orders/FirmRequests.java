@@ -9,7 +9,10 @@ import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Parses requests for sub-accounts, limits and transfers. Invalid input fails with 400. Stateless. */
+/**
+ * Parses requests for sub-accounts, limits and transfers. Invalid input fails with a code such as MISSING_FIELD or
+ * INVALID_FIELD. Stateless.
+ */
 public final class FirmRequests {
     private static final int MAX_DIGITS = 19;
 

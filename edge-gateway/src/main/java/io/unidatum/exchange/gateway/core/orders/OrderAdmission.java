@@ -52,8 +52,8 @@ public final class OrderAdmission {
      * Checks the caller's permission. Orders and withdrawals also need an up-to-date key directory, because the key may
      * have been revoked; cancels do not.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 403 if the permission is missing, or 503 while this gateway
-     *     catches up with the journal.
+     * @throws io.unidatum.exchange.gateway.api.ApiException NOT_PERMITTED if the permission is missing, or STARTING
+     *     while this gateway catches up with the journal.
      */
     public void permit(final Caller caller, final Access access) {
         access.require(caller);
@@ -69,7 +69,8 @@ public final class OrderAdmission {
      * Checks the caller's permission and charges the rate limit.
      *
      * @param orders the number of orders to charge.
-     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or 429 if the limit is exceeded.
+     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or RATE_LIMITED if the limit is
+     *     exceeded.
      */
     void admit(final Caller caller, final Access access, final int orders) {
         permit(caller, access);

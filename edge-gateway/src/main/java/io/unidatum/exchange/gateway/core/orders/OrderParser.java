@@ -75,7 +75,7 @@ public final class OrderParser {
     /**
      * Looks up an instrument by symbol.
      *
-     * @throws ApiException 404 if there is none.
+     * @throws ApiException UNKNOWN_SYMBOL if there is none.
      */
     public Instrument instrument(final String symbol) {
         return instruments.require(symbol);
@@ -84,7 +84,7 @@ public final class OrderParser {
     /**
      * Reads a new order.
      *
-     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
+     * @throws ApiException with a code such as MISSING_FIELD, UNKNOWN_SYMBOL or INVALID_PRICE if it is invalid.
      */
     public OrderSpec parseOrder(final ObjectNode json) {
         ORDER_FIELDS.rejectUnknown(json);
@@ -131,7 +131,7 @@ public final class OrderParser {
     /**
      * Reads a plain OCO pair: a limit order, and a stop that is never post-only.
      *
-     * @throws ApiException 400, 404 or 422 with a stable code if it is invalid.
+     * @throws ApiException with a code such as MISSING_FIELD, UNKNOWN_SYMBOL or INVALID_PRICE if it is invalid.
      */
     public OrderListRequest parseOco(final ObjectNode json) {
         OCO_FIELDS.rejectUnknown(json);
@@ -176,7 +176,7 @@ public final class OrderParser {
     /**
      * Reads new terms of an order.
      *
-     * @throws ApiException 400 with a stable code if they cannot be read.
+     * @throws ApiException with a code such as INVALID_PRICE or NOTHING_TO_AMEND if they cannot be read.
      */
     public AmendRequest parseAmend(final ObjectNode json) {
         BodyFields.AMENDMENT.rejectUnknown(json);
@@ -198,7 +198,7 @@ public final class OrderParser {
     /**
      * Checks a client's own order id.
      *
-     * @throws ApiException 400 if it is not 1 to 36 printable ASCII characters.
+     * @throws ApiException INVALID_CLIENT_ORDER_ID if it is not 1 to 36 printable ASCII characters.
      */
     public static String checkClientOrderId(final String text) {
         if (text.isEmpty()

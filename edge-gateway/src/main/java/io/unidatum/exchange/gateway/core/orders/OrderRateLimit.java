@@ -51,7 +51,7 @@ public final class OrderRateLimit {
     /**
      * Admits all of a group of orders, or none.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 429 with Retry-After if there are too many.
+     * @throws io.unidatum.exchange.gateway.api.ApiException RATE_LIMITED, with the time to wait, if there are too many.
      */
     void admit(final long account, final int orders) {
         if (orders == 0) {

@@ -17,7 +17,7 @@ public final class QuoteParser {
      * Reads a mass quote.
      *
      * @return the quote, with bids and asks interleaved in the order given.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 with a stable code if it cannot be read.
+     * @throws io.unidatum.exchange.gateway.api.ApiException with a code such as INVALID_QUOTE if it cannot be read.
      */
     public static QuoteRequest parse(final Instrument instrument, final ObjectNode json) {
         BodyFields.QUOTE.rejectUnknown(json);

@@ -39,7 +39,8 @@ public record RequestId(long high, long low, boolean isRandom) {
      * Checks an Idempotency-Key.
      *
      * @param key the header's value, null if there is none.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if its length or characters are invalid.
+     * @throws io.unidatum.exchange.gateway.api.ApiException INVALID_IDEMPOTENCY_KEY if its length or characters are
+     *     invalid.
      */
     public static String checkKey(final String key) {
         if (key != null && !KEY.matcher(key).matches()) {

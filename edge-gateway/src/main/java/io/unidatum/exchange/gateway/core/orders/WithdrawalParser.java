@@ -27,8 +27,9 @@ public final class WithdrawalParser {
     /**
      * Parses a withdrawal request.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 400 if a field is missing, unknown or invalid, 422 if
-     *     withdrawals are disabled on the network, or 503 if a network is named before the networks have loaded.
+     * @throws io.unidatum.exchange.gateway.api.ApiException with a code such as MISSING_FIELD or INVALID_ADDRESS if a
+     *     field is missing, unknown or invalid, WITHDRAWALS_DISABLED if withdrawals are disabled on the network, or
+     *     LEDGER_UNAVAILABLE if a network is named before the networks have loaded.
      */
     public static WithdrawalRequest parse(final ObjectNode json, final AssetNetworks networks) {
         BodyFields.WITHDRAWAL.rejectUnknown(json);

@@ -54,7 +54,7 @@ public record AssetNetworks(JsonNode entries) {
         }
     }
 
-    /** Fails with 503 unless the list came from a ledger adapter. */
+    /** Fails with LEDGER_UNAVAILABLE unless the list came from a ledger adapter. */
     public void requireLoaded() {
         if (this == NOT_LOADED) {
             throw ApiError.unavailable(

@@ -36,8 +36,8 @@ final class FlowControl {
     }
 
     /**
-     * Counts a list of orders that is about to be copied. A long list fails with 503 if other long lists have exhausted
-     * the budget.
+     * Counts a list of orders that is about to be copied. A long list fails with OVERLOADED if other long lists have
+     * exhausted the budget.
      */
     void admitList(final int orders) {
         if (orders < Backlog.ITEMS_PER_MARKER) {

@@ -94,8 +94,8 @@ public final class InstrumentDirectory {
      * Looks up a required instrument.
      *
      * @param text as for {@link #find(String)}.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if it does not exist, or 503 while the instruments are
-     *     loading.
+     * @throws io.unidatum.exchange.gateway.api.ApiException UNKNOWN_SYMBOL if it does not exist, or STARTING while the
+     *     instruments are loading.
      */
     public Instrument require(final String text) {
         final Instrument instrument = find(text);

@@ -100,7 +100,8 @@ public final class ReadModel {
      * @param minSequence the sequence that the view must have reached.
      * @param wait the maximum time for the view to catch up.
      * @param query runs on the read model's thread.
-     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 503 on timeout.
+     * @return the result; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} SEQUENCE_NOT_REACHED or
+     *     STARTING on timeout.
      */
     public <T> CompletableFuture<T> query(
             final long account, final long minSequence, final Duration wait, final Function<ExchangeView, T> query) {
@@ -121,7 +122,7 @@ public final class ReadModel {
      * Reserves flow control capacity for a list of orders that a query is about to copy. Must be called on the read
      * model's thread.
      *
-     * @throws ApiException 503 if too many long lists are already on their way to clients.
+     * @throws ApiException OVERLOADED if too many long lists are already on their way to clients.
      */
     public void admitList(final int orders) {
         agent.admitList(orders);
@@ -235,8 +236,8 @@ public final class ReadModel {
      *
      * @param name the asset's name in upper case.
      * @param wait the maximum time for the view to reflect the account's own writes.
-     * @return the id; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 404 if there is no such
-     *     asset.
+     * @return the id; fails with an {@link io.unidatum.exchange.gateway.api.ApiException} UNKNOWN_ASSET if there is no
+     *     such asset.
      */
     public CompletableFuture<Integer> asset(final long account, final String name, final Duration wait) {
         return query(account, 0, wait, view -> requireAsset(view, name).assetId());
@@ -245,7 +246,7 @@ public final class ReadModel {
     /**
      * Looks up a required asset.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
+     * @throws io.unidatum.exchange.gateway.api.ApiException UNKNOWN_ASSET if there is none.
      */
     public static AssetView requireAsset(final ExchangeView view, final String name) {
         final AssetView asset = view.asset(name);
@@ -259,7 +260,7 @@ public final class ReadModel {
      * Looks up a required account.
      *
      * @param view the view; must be accessed on its own thread.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 404 if there is none.
+     * @throws io.unidatum.exchange.gateway.api.ApiException UNKNOWN_ACCOUNT if there is none.
      */
     public static AccountView requireAccount(final ExchangeView view, final long account) {
         final AccountView found = view.account(account);
