@@ -99,6 +99,23 @@ class BackupFaultsTest {
     }
 
     @Test
+    void shouldBackUpANewPrimaryBeforeItsFirstCheckpointHasEnded(@TempDir final Path site) throws Exception {
+        try (BackedUpExchange other = new BackedUpExchange(site)) {
+            other.backUp();
+            // The checkpoint that follows a promotion spreads the writes of these pages over minutes.
+            other.postgres.execute("exchange", "CREATE TABLE dirty AS SELECT generate_series(1, 200000)");
+            other.postgres.stop();
+            Files.createFile(other.postgres.dataFolder().resolve("standby.signal"));
+            other.postgres.start();
+            assertThat(other.query("SELECT pg_promote()")).containsExactly("t");
+            assertThat(other.query("SELECT timeline_id FROM pg_control_checkpoint()"))
+                    .containsExactly("1");
+
+            assertThat(other.run(0, "restore", other.backUp(), "--check")).contains("timeline 2");
+        }
+    }
+
+    @Test
     void shouldBeginABaseBackupWhileASegmentIsBeingArchived() throws Exception {
         final JsonNode before = newestPoint().get("base");
         final FutureTask<Path> backup = new FutureTask<>(() -> exchange.backUp("--backup-base-interval-s=1"));

@@ -22,6 +22,7 @@ final class PgBackRest {
     private static final String STANZA = "exchange";
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
     private static final String LOCK_ERROR = "ERROR: [050]";
+    private static final String OLD_TIMELINE_ERROR = "does not match pg_control timeline";
     private static final long FIRST_LOCK_PAUSE_MS = 250;
     private static final long MAX_LOCK_PAUSE_MS = 8_000;
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -108,13 +109,23 @@ final class PgBackRest {
 
     /** Takes a base backup from whichever server is the primary, and waits for its WAL to be archived. */
     void backUp(final boolean isFull, final Duration archiveTimeout) throws IOException, InterruptedException {
-        run(
-                DatabaseBackups.COPY_TIMEOUT,
-                "backup",
-                "--type=" + (isFull ? "full" : "incr"),
-                "--start-fast",
-                "--no-expire-auto",
-                "--archive-timeout=" + archiveTimeout.toSeconds());
+        final String[] arguments = {
+            "backup",
+            "--type=" + (isFull ? "full" : "incr"),
+            "--start-fast",
+            "--no-expire-auto",
+            "--archive-timeout=" + archiveTimeout.toSeconds()
+        };
+        try {
+            run(DatabaseBackups.COPY_TIMEOUT, arguments);
+        } catch (final IOException ex) {
+            if (!Backups.reason(ex).contains(OLD_TIMELINE_ERROR)) {
+                throw ex;
+            }
+            // A promoted server's control file names the old timeline until its first checkpoint ends, which can take
+            // minutes. pgBackRest read that file before it forced a checkpoint, so a second attempt need not wait.
+            run(DatabaseBackups.COPY_TIMEOUT, arguments);
+        }
     }
 
     /** Deletes a base backup and its increments. */
