@@ -6,16 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
-import io.unidatum.exchange.apitests.fixtures.FixGateways;
 import io.unidatum.exchange.apitests.fixtures.FixTrader;
 import io.unidatum.exchange.apitests.fixtures.GatewayProcess;
+import io.unidatum.exchange.apitests.fixtures.RawFixClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -43,6 +46,8 @@ import quickfix.Message;
 class FixTakeoverTest {
     private static final long ACCOUNT = 1005;
     private static final int ORDERS = 400;
+    private static final String LOGONS_ARE_STORED =
+            "SELECT bool_and(next_in = 2) FROM fix.session WHERE comp_id IN ('HELD', 'UNREAD')";
 
     /** Exceeds both the gateway's stall limit (10 s) and the client's heartbeat timeout (12 s). */
     private static final Duration PAUSE = Duration.ofSeconds(14);
@@ -88,7 +93,13 @@ class FixTakeoverTest {
 
     private static void awaitReady(final GatewayProcess gateway) {
         new RestClient(gateway.restPort()).awaitReady();
-        FixGateways.awaitLogons(gateway.fixPort(), 1001);
+        // A gateway that has just resumed accepts logons, but does not trust other input yet.
+        await().untilAsserted(() -> {
+            try (RawFixClient client = new RawFixClient(gateway.fixPort(), "PROBE")) {
+                assertThat(client.logOn(1001)).contains("|35=A|");
+                assertThat(client.echo()).doesNotContain("closed");
+            }
+        });
     }
 
     @Test
@@ -163,6 +174,60 @@ class FixTakeoverTest {
             }
         } finally {
             traders.forEach(FixTrader::close);
+        }
+    }
+
+    @Test
+    void shouldAskAgainForOrdersThatWaitedWhileTheGatewayStalled() throws Exception {
+        final String order = "11=w1|55=DECUSD|54=1|40=2|38=1|44=40|";
+        try (Connection blocker = DriverManager.getConnection(books.postgresUrl());
+                RawFixClient held = new RawFixClient(one.fixPort(), "HELD");
+                RawFixClient unread = new RawFixClient(one.fixPort(), "UNREAD");
+                RawFixClient idle = new RawFixClient(one.fixPort(), "IDLE")) {
+            assertThat(held.logOn(1002)).contains("|35=A|");
+            assertThat(unread.logOn(1003)).contains("|35=A|");
+            assertThat(idle.logOn(1004)).contains("|35=A|");
+            await().until(() -> Sql.is(blocker, LOGONS_ARE_STORED));
+            blocker.setAutoCommit(false);
+            Sql.execute(blocker, "LOCK fix.session");
+            // An order waits for a commit only if the last one is no longer recent.
+            TimeUnit.SECONDS.sleep(1);
+            held.send("35=D|", order);
+            // The same event loop has read the order by the time that it has rejected a later connection's logon.
+            try (RawFixClient later = new RawFixClient(one.fixPort(), "LATER")) {
+                assertThat(later.logOn(0)).contains("|35=5|");
+            }
+
+            one.suspend(PAUSE, () -> unread.send("35=D|", order));
+            blocker.rollback();
+
+            assertThat(List.of(responseOf(held), responseOf(unread)))
+                    .allSatisfy(message -> assertThat(message).contains("|35=5|", "did not respond for too long"));
+            assertPlacedWhenResent("HELD", 1002, order);
+            assertPlacedWhenResent("UNREAD", 1003, order);
+            awaitReady(one);
+            assertThat(idle.echo()).doesNotContain("|35=5|", "closed");
+        }
+    }
+
+    /** Skips the notices with which a resumed gateway reports on its contact with the cluster. */
+    private static String responseOf(final RawFixClient client) {
+        String message = client.read();
+        while (message.contains("|35=B|")) {
+            message = client.read();
+        }
+        return message;
+    }
+
+    /** Resumes a session, whose second and last message was the order, at the other gateway. */
+    private static void assertPlacedWhenResent(final String name, final long account, final String order) {
+        try (RawFixClient client = new RawFixClient(other.fixPort(), name)) {
+            client.next(3);
+            assertThat(client.logOn(account, "")).contains("|35=A|");
+            assertThat(client.read("2")).contains("|7=2|");
+            client.next(2);
+            client.send("35=D|", "43=Y|122=" + RawFixClient.time(-1) + "|" + order);
+            assertThat(client.read("8")).contains("|11=w1|", "|150=0|");
         }
     }
 

@@ -96,10 +96,6 @@ final class FixConnection implements FixClient, Responder {
         if (isEnded || own.length() == 0) {
             return;
         }
-        if (port.wasPaused()) {
-            end("this gateway did not respond for too long: log on again");
-            return;
-        }
         if (!frames.onBytes(own, this::onFrame)) {
             LOGGER.info("event=fix_garbage address={}", address());
             end(null);
@@ -185,6 +181,10 @@ final class FixConnection implements FixClient, Responder {
     }
 
     private void drain(final boolean isGated) {
+        if (session != null && !received.isEmpty() && port.mayHaveStaleOrders()) {
+            end("this gateway did not respond for too long: log on again");
+            return;
+        }
         while (!isBusy && !isEnded && !received.isEmpty()) {
             final String text = received.poll();
             if (session == null) {

@@ -46,6 +46,7 @@ public final class FixVerticle extends VerticleBase {
     private FixLogonHandler logons;
     private NetServer server;
     private long tickNs;
+    private boolean isResuming;
     private volatile int port;
 
     /** Dependencies shared by all sessions. */
@@ -102,9 +103,9 @@ public final class FixVerticle extends VerticleBase {
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
     }
 
-    /** Whether the process has just resumed from a long pause, so that buffered input may be stale. */
-    boolean wasPaused() {
-        return System.nanoTime() - tickNs > MAX_STALL_NS;
+    /** Whether this port takes orders and has just resumed from a long pause, during which input may have waited. */
+    boolean mayHaveStaleOrders() {
+        return purpose == FixPurpose.ORDERS && (isResuming || System.nanoTime() - tickNs > MAX_STALL_NS);
     }
 
     FixService service() {
@@ -195,6 +196,11 @@ public final class FixVerticle extends VerticleBase {
 
     private void onTick() {
         final long nowNs = System.nanoTime();
+        if (nowNs - tickNs > MAX_STALL_NS) {
+            // The event loop may run its overdue timers before it reads the input that arrived during the pause.
+            isResuming = true;
+            vertx.setTimer(TICK_MS, timer -> isResuming = false);
+        }
         tickNs = nowNs;
         for (final FixConnection connection : List.copyOf(connections)) {
             if (connection.session() == null) {
