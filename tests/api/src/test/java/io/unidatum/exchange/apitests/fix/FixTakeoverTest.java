@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
+import io.unidatum.exchange.apitests.fixtures.FixGateways;
 import io.unidatum.exchange.apitests.fixtures.FixTrader;
 import io.unidatum.exchange.apitests.fixtures.GatewayProcess;
 import io.unidatum.exchange.apitests.fixtures.RawFixClient;
@@ -93,13 +94,7 @@ class FixTakeoverTest {
 
     private static void awaitReady(final GatewayProcess gateway) {
         new RestClient(gateway.restPort()).awaitReady();
-        // A gateway that has just resumed accepts logons, but does not trust other input yet.
-        await().untilAsserted(() -> {
-            try (RawFixClient client = new RawFixClient(gateway.fixPort(), "PROBE")) {
-                assertThat(client.logOn(1001)).contains("|35=A|");
-                assertThat(client.echo()).doesNotContain("closed");
-            }
-        });
+        FixGateways.awaitLogons(gateway.fixPort(), 1001);
     }
 
     @Test
@@ -198,15 +193,35 @@ class FixTakeoverTest {
                 assertThat(later.logOn(0)).contains("|35=5|");
             }
 
-            one.suspend(PAUSE, () -> unread.send("35=D|", order));
+            one.suspend(PAUSE, () -> {
+                unread.send("35=D|", order);
+                idle.send("35=0|", "");
+            });
             blocker.rollback();
 
             assertThat(List.of(responseOf(held), responseOf(unread)))
                     .allSatisfy(message -> assertThat(message).contains("|35=5|", "did not respond for too long"));
             assertPlacedWhenResent("HELD", 1002, order);
             assertPlacedWhenResent("UNREAD", 1003, order);
-            awaitReady(one);
             assertThat(idle.echo()).doesNotContain("|35=5|", "closed");
+        }
+    }
+
+    @Test
+    void shouldNotTakeASessionBackForALogonThatWaitedWhileTheGatewayStalled() throws Exception {
+        final List<RawFixClient> connections = new ArrayList<>();
+        try {
+            one.suspend(PAUSE, () -> {
+                connections.add(new RawFixClient(one.fixPort(), "MOVED"));
+                connections.get(0).send("35=A|", "98=0|108=30|553=1004|141=Y|");
+                connections.add(new RawFixClient(other.fixPort(), "MOVED"));
+                assertThat(connections.get(1).logOn(1004)).contains("|35=A|");
+            });
+
+            assertThat(connections.get(0).read()).isNull();
+            assertThat(connections.get(1).echo()).doesNotContain("|35=5|", "closed");
+        } finally {
+            connections.forEach(RawFixClient::close);
         }
     }
 

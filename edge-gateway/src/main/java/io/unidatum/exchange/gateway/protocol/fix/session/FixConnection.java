@@ -181,8 +181,9 @@ final class FixConnection implements FixClient, Responder {
     }
 
     private void drain(final boolean isGated) {
-        if (session != null && !received.isEmpty() && port.mayHaveStaleOrders()) {
-            end("this gateway did not respond for too long: log on again");
+        if (port.mayHaveStaleInput() && !received.stream().allMatch(OrderGate::isKeepAlive)) {
+            // A Logout cannot be addressed before the Logon has been read.
+            end(logon == null ? null : "this gateway did not respond for too long: log on again");
             return;
         }
         while (!isBusy && !isEnded && !received.isEmpty()) {

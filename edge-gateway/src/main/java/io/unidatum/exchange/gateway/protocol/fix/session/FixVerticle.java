@@ -35,6 +35,9 @@ public final class FixVerticle extends VerticleBase {
      */
     private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Time allowed after such a pause for accepting the waiting connections and reading the waiting input. */
+    private static final long RESUME_MS = 1_000;
+
     private final String host;
     private final FixContext settings;
     private final FixPurpose purpose;
@@ -103,9 +106,12 @@ public final class FixVerticle extends VerticleBase {
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
     }
 
-    /** Whether this port takes orders and has just resumed from a long pause, during which input may have waited. */
-    boolean mayHaveStaleOrders() {
-        return purpose == FixPurpose.ORDERS && (isResuming || System.nanoTime() - tickNs > MAX_STALL_NS);
+    /**
+     * Whether the process has just resumed from a long pause. Input that waited meanwhile could repeat an order, or
+     * take a stored session back from another gateway. Neither can happen on the market data port.
+     */
+    boolean mayHaveStaleInput() {
+        return purpose.isPersistent() && (isResuming || System.nanoTime() - tickNs > MAX_STALL_NS);
     }
 
     FixService service() {
@@ -199,7 +205,7 @@ public final class FixVerticle extends VerticleBase {
         if (nowNs - tickNs > MAX_STALL_NS) {
             // The event loop may run its overdue timers before it reads the input that arrived during the pause.
             isResuming = true;
-            vertx.setTimer(TICK_MS, timer -> isResuming = false);
+            vertx.setTimer(RESUME_MS, timer -> isResuming = false);
         }
         tickNs = nowNs;
         for (final FixConnection connection : List.copyOf(connections)) {

@@ -79,6 +79,11 @@ final class OrderGate {
         return MessageLimit.reducesRisk(typeOf(message));
     }
 
+    static boolean isKeepAlive(final String message) {
+        final String type = typeOf(message);
+        return MsgType.HEARTBEAT.equals(type) || MsgType.TEST_REQUEST.equals(type);
+    }
+
     private static boolean isGated(final String message) {
         return GATED.contains(typeOf(message));
     }
