@@ -1108,6 +1108,7 @@
                 <exclude>.ci/*.mk</exclude>
                 <exclude>.ci/quick-tests</exclude>
                 <exclude>.ci/untyped-modules</exclude>
+                <exclude>deploy/packages/target/**</exclude>
                 <exclude>deploy/*.yml</exclude>
                 <exclude>deploy/*.pem</exclude>
                 <exclude>deploy/provision/files/*.service*</exclude>
