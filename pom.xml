@@ -55,9 +55,45 @@
       <id>runnable</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <checks.phase>none</checks.phase>
         <sbom.phase>none</sbom.phase>
       </properties>
+    </profile>
+    <profile>
+      <!-- The build before the tests: make test-build. It copies each module into a repository inside the checkout, so that
+           .ci/maven can then run modules side by side. Maven's own repository may hold those of another checkout. -->
+      <id>testable</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <sbom.phase>none</sbom.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>share-module</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="shared" value="${maven.multiModuleProjectDirectory}/target/repository"/>
+                    <property name="copy" value="${shared}/io/unidatum/exchange/${project.artifactId}/${project.version}/${project.build.finalName}"/>
+                    <!-- A newer time would make the modules that depend on this one compile again. -->
+                    <copy file="${project.build.directory}/${project.build.finalName}.jar" tofile="${copy}.jar"
+                          preservelastmodified="true" granularity="0" failonerror="false" quiet="true"/>
+                    <copy file="pom.xml" tofile="${copy}.pom" overwrite="true"/>
+                    <echo file="${shared}/tail.txt" message="${settings.localRepository}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Half a minute that not every build has to spend: make api-client. -->
@@ -229,20 +265,19 @@
     <!-- Aeron and Agrona reach into these JDK packages; every JVM of the exchange gets the same list. -->
     <aeron.jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</aeron.jvm.opens>
     <test.jvm.args/>
-    <!-- Tests end before the second compiler has earned back what it costs; javac's own classes need no verification. -->
-    <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
+    <!-- Tests end before the second compiler has earned back what it costs; javac's own classes need no verification.
+         With one compiler, the default code cache is so small that a long module would keep compiling the same methods. -->
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-UseCodeCacheFlushing -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
     <!-- As the launcher has them, for the same reasons. -->
     <test.driver>-Daeron.driver.async.executor.enabled=false -Daeron.counters.buffer.length=1m -Dio.netty.jfr.enabled=false</test.driver>
     <!-- Otherwise Nagle's algorithm delays each response of the JDK's HTTP server, which most mocks use. -->
     <test.http>-Dsun.net.httpserver.nodelay=true</test.http>
-    <test.forks>1</test.forks>
     <!-- Surefire's default is the order of the file system, which differs between clones. -->
     <test.order>reversealphabetical</test.order>
     <!-- Where a distribution's or a library's jar lies with all that it needs. -->
     <distribution.lib>${project.build.directory}/exchange/lib</distribution.lib>
     <!-- Resources in target/classes that have no file of this name in src/main/resources. -->
     <made.resources/>
-    <checks.phase>process-test-classes</checks.phase>
     <sbom.phase>package</sbom.phase>
   </properties>
 
@@ -928,9 +963,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} ${test.http} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
+            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} ${test.http} ${test.jvm.args}</argLine>
             <!-- One process for each module, so that its classes share their servers. -->
-            <forkCount>${test.forks}</forkCount>
+            <forkCount>1</forkCount>
             <!-- Left to itself the launcher takes the newest JDK: the suite tests the one that it runs on. -->
             <environmentVariables>
               <JAVA_HOME>${java.home}</JAVA_HOME>
@@ -1013,6 +1048,7 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The checks below belong to no phase of the build: .ci/lint runs them. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -1029,15 +1065,6 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format-check</id>
-            <phase>${checks.phase}</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -1060,71 +1087,26 @@
           <failOnViolation>true</failOnViolation>
           <consoleOutput>true</consoleOutput>
         </configuration>
-        <executions>
-          <execution>
-            <id>style-check</id>
-            <phase>${checks.phase}</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>dev.dimlight</groupId>
         <artifactId>shellcheck-maven-plugin</artifactId>
         <version>${shellcheck.plugin.version}</version>
-        <!-- Once, for the whole repository. -->
+        <!-- .ci/lint names the scripts of all modules in one call. -->
         <inherited>false</inherited>
         <configuration>
           <binaryResolutionMethod>embedded</binaryResolutionMethod>
           <failBuildIfWarnings>true</failBuildIfWarnings>
+          <args>
+            <arg>--external-sources</arg>
+          </args>
           <sourceDirs>
             <sourceDir>
               <directory>${project.basedir}</directory>
-              <includes>
-                <include>.ci/*</include>
-                <include>libraries/aeron-patch/patches</include>
-                <include>libraries/aeron-patch/src/test/spin/check</include>
-                <include>clients/build</include>
-                <include>deploy/*</include>
-                <include>deploy/**/*.sh</include>
-                <include>deploy/packages/boot-host</include>
-                <include>deploy/packages/test*</include>
-                <include>deploy/image/bin/*</include>
-                <include>deploy/packages/src/files/exchange-backups</include>
-                <include>deploy/pgbackrest/configure</include>
-                <include>deploy/kubernetes/*</include>
-                <include>deploy/provision/provision</include>
-                <include>deploy/provision/files/*</include>
-                <include>apps/launcher/src/main/distribution/bin/*</include>
-                <include>libraries/networks/test-chains</include>
-                <include>tests/compatibility/run-clients</include>
-                <include>tools/cli/scripts/build</include>
-                <include>tools/flows-adapter/build.sh</include>
-              </includes>
-              <excludes>
-                <exclude>.ci/*.js</exclude>
-                <exclude>.ci/*.mk</exclude>
-                <exclude>.ci/quick-tests</exclude>
-                <exclude>.ci/untyped-modules</exclude>
-                <exclude>deploy/packages/target/**</exclude>
-                <exclude>deploy/*.yml</exclude>
-                <exclude>deploy/*.pem</exclude>
-                <exclude>deploy/provision/files/*.service*</exclude>
-              </excludes>
+              <includes>${shell.scripts}</includes>
             </sourceDir>
           </sourceDirs>
         </configuration>
-        <executions>
-          <execution>
-            <id>shell-check</id>
-            <phase>${checks.phase}</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

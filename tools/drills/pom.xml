@@ -13,7 +13,7 @@
   <description>A running exchange under load, faults, and the judge: run by 'exchange drill'</description>
 
   <properties>
-    <made.resources>io/unidatum/exchange/drills/alarm/*.yml</made.resources>
+    <made.resources>io/unidatum/exchange/drills/alarm/*.yml,io/unidatum/exchange/drills/alarm/haproxy.cfg</made.resources>
   </properties>
 
   <dependencies>

@@ -12,6 +12,11 @@
   <name>web-pages</name>
   <description>Packages the web pages and serves them</description>
 
+  <properties>
+    <pages>${project.build.outputDirectory}/io/unidatum/exchange/web</pages>
+    <made.resources>io/unidatum/exchange/web/**</made.resources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
@@ -71,5 +76,39 @@
         <targetPath>io/unidatum/exchange/web/proof</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- Removes only the files that have gone. Copying all pages anew would recompile the gateway on each build. -->
+          <execution>
+            <id>remove-old-pages</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete>
+                  <fileset dir="${pages}" excludes="**/*.class,desk/,status/,proof/" erroronmissingdir="false">
+                    <present present="srconly" targetdir="../trading"/>
+                  </fileset>
+                  <fileset dir="${pages}/desk" erroronmissingdir="false">
+                    <present present="srconly" targetdir="../console"/>
+                  </fileset>
+                  <fileset dir="${pages}/status" erroronmissingdir="false">
+                    <present present="srconly" targetdir="../status"/>
+                  </fileset>
+                  <fileset dir="${pages}/proof" erroronmissingdir="false">
+                    <present present="srconly" targetdir="../proof"/>
+                  </fileset>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

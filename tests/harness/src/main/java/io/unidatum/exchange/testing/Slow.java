@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Assigns a test to {@code make test-slow}, which runs crash matrices, pauses and sweeps. Every feature must keep a
- * test without this annotation.
+ * Assigns a test to {@code make test-slow}, which runs the tests that are long or exhaustive, or that install with pip
+ * or npm. Every feature must keep a real test without this annotation.
  */
 @Tag("slow")
 @Inherited

@@ -3,6 +3,7 @@ package io.unidatum.exchange.testing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,6 +33,12 @@ public record TestCertificate(Path certFile, Path keyFile, SSLContext trusting, 
         final Process keytool = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
+                        "-J-XX:TieredStopAtLevel=1",
+                        "-J-XX:+UseSerialGC",
+                        // The password protects nothing, and stretching it would take most of the time.
+                        "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.macIterationCount=1",
                         "-genkeypair",
                         "-alias",
                         "test",
@@ -47,10 +54,11 @@ public record TestCertificate(Path certFile, Path keyFile, SSLContext trusting, 
                         new String(PASSWORD),
                         "-keystore",
                         store.toString()))
-                .inheritIO()
+                .redirectErrorStream(true)
                 .start();
+        final String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (keytool.waitFor() != 0) {
-            throw new IOException("keytool failed");
+            throw new IOException("keytool failed: " + output);
         }
         final KeyStore keys = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(store)) {
