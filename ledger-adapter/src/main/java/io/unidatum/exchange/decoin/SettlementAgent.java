@@ -230,7 +230,7 @@ public final class SettlementAgent implements Agent {
             work += check(nowMs);
         }
         if (session != null && nowMs >= nextHealthMs) {
-            nextHealthMs = nowMs + HEALTH_INTERVAL_MS;
+            nextHealthMs = nowMs + Math.min(HEALTH_INTERVAL_MS, context.pollMs);
             health = SettlementHealthReporter.report(context, session);
         }
         return work;

@@ -104,7 +104,7 @@ public final class SettlementContext {
     /** How many confirmations one transaction records, during which no window opens and nothing is posted. */
     public int confirmationsPerCommit = 50;
 
-    /** How often pending transfers are looked up. */
+    /** How often pending transfers are looked up. The health report is renewed at least as often. */
     public long pollMs = 500;
 
     public long requestTimeoutMs = 5_000;

@@ -191,7 +191,7 @@ public abstract class ChainHarness implements AutoCloseable {
 
     /**
      * Whether everything in the ledger up to a sequence is settled on chain. This also queries the records, because the
-     * health report can be 200 ms old, which is long enough to create and confirm a transfer.
+     * health report can be one poll old, which is long enough to create and confirm a transfer.
      */
     protected final boolean isSettledUpTo(final long sequence) {
         final Map<String, Object> facts = health();
