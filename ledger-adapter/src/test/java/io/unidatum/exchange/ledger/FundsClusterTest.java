@@ -34,8 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Deposits and withdrawals through a cluster of three real nodes, a real PostgreSQL and a development node. */
+@Execution(ExecutionMode.SAME_THREAD)
 class FundsClusterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final long DEC = 100_000_000L;

@@ -19,8 +19,11 @@ import java.util.Random;
 import javax.sql.DataSource;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the ledger end to end, from a three-node cluster's archives to PostgreSQL. */
+@Execution(ExecutionMode.SAME_THREAD)
 class LedgerClusterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ACCOUNTS = 4;

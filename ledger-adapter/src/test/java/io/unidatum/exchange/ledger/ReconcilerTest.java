@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.audit.reconciliation.Difference;
 import io.unidatum.exchange.audit.reconciliation.Reconciler;
 import io.unidatum.exchange.audit.reconciliation.Report;
@@ -24,8 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +41,7 @@ class ReconcilerTest {
     private static final String CLEARING = "DEC" + "2".repeat(40);
     private static final String TX = "ab".repeat(32);
     private static final String FUNDING = "cd".repeat(32);
+    private static final TestPostgres.Preparation ONE_TRADE = ReconcilerTest::fill;
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final Map<String, Long> chain = new HashMap<>(Map.of(CUSTODY, 900L, CLEARING, 100L));
@@ -50,44 +50,14 @@ class ReconcilerTest {
             page(1002, entry(1001, DEC, 600, 10), entry(1001, USD, 4_000, 0)),
             page(0, entry(1002, DEC, 390, 0), entry(1002, USD, 5_500, 500)));
     private String database;
+    private HikariDataSource pool;
     private HttpServer node;
     private DecoinNodeClient client;
 
     @BeforeEach
-    void fill() throws SQLException, IOException {
-        database = postgres.createDatabase();
-        Flyway.configure()
-                .dataSource("jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + database, "postgres", "")
-                .load()
-                .migrate();
-        postgres.execute(database, """
-                SELECT ensure_partitions('2026-11-22 12:00:00Z');
-                INSERT INTO assets VALUES (1, 'DEC', 1, now()), (2, 'USD', 1, now());
-                INSERT INTO journal_position (consumer, sequence, position, chain_hash, frame_sequence, frame_position,
-                  frame_chain_hash) VALUES ('ledger', 5, 0, 0, 0, 0, 0);
-                INSERT INTO ledger_entries (sequence, entry, account_id, asset_id, amount, kind, booked_at)
-                SELECT s, e, account, asset, amount, kind, timestamptz '2026-11-22 12:00:00Z' FROM (VALUES
-                  (1, 0, -1, 1, -600, 3), (1, 1, 1001, 1, 600, 3),
-                  (2, 0, -1, 1, -400, 3), (2, 1, 1002, 1, 400, 3),
-                  (3, 0, -1, 2, -10000, 3), (3, 1, 1001, 2, 5000, 3), (3, 2, 1002, 2, 5000, 3),
-                  (5, 0, 1002, 1, -10, 1), (5, 1, 1001, 1, 10, 1),
-                  (5, 2, 1001, 2, -1000, 1), (5, 3, 1002, 2, 1000, 1)) v (s, e, account, asset, amount, kind);
-                INSERT INTO balances VALUES (1001, 1, 600, 10, 5), (1001, 2, 4000, 0, 5), (1002, 1, 390, 0, 5),
-                  (1002, 2, 5500, 500, 5);
-                INSERT INTO settlement_control (chain, custody_wallets, clearing_wallets, node_height, last_trade_id)
-                  VALUES (1, 1, 1, 3, 0);
-                INSERT INTO settlement_wallets (wallet_id, kind, kind_index, key_path, address, next_nonce, confirmed,
-                  target) VALUES (0, 'custody', 0, 'a', '%s', 0, 900, 900),
-                  (1000, 'clearing', 0, 'b', '%s', 1, 100, 100);
-                INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id,
-                  trades, transfers, amount, state, created_at) VALUES (1, 1, 5, 0, 1, 1, 1, 50, 'confirmed', now());
-                INSERT INTO settlement_transfers (transfer_id, batch_id, chain, sender_wallet, recipient_wallet, amount,
-                  nonce, tx_id, body, state, block_height, created_at) VALUES
-                  (1, 1, 1, NULL, 1000, 150, 0, '%s', '', 'confirmed', 1, now()),
-                  (2, 1, 1, 1000, 0, 50, 0, '%s', '', 'confirmed', 2, now());
-                INSERT INTO settlement_external_flows (chain, tx_id, wallet_id, sender, amount, block_height)
-                  VALUES (1, 'x', 0, 's', 850, 1);
-                """.formatted(CUSTODY, CLEARING, FUNDING, TX));
+    void start() throws IOException {
+        database = postgres.createDatabase(ONE_TRADE);
+        pool = postgres.dataSource(database, 4);
         node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 16);
         node.createContext("/balance/", this::balance);
         node.createContext("/block/", this::block);
@@ -98,6 +68,7 @@ class ReconcilerTest {
 
     @AfterEach
     void stop() {
+        pool.close();
         client.close();
         node.stop(0);
     }
@@ -238,7 +209,7 @@ class ReconcilerTest {
 
     @Test
     void shouldSumOnlyEntriesAfterTheCheckpointsOfACleanRun() throws SQLException {
-        assertThat(new Reconciler(this::page, dataSource(), client, List.of())
+        assertThat(new Reconciler(this::page, pool, client, List.of())
                         .run(true, true)
                         .isClean())
                 .isTrue();
@@ -261,13 +232,13 @@ class ReconcilerTest {
                 + " UPDATE journal_position SET sequence = 7;"
                 + " UPDATE ledger_entries SET amount = 601 WHERE sequence = 1 AND entry = 1");
 
-        final Report quick = new Reconciler(this::page, dataSource(), client, List.of()).run(false, false);
+        final Report quick = new Reconciler(this::page, pool, client, List.of()).run(false, false);
         assertThat(quick.text()).as("the state machine's page is of event 5").contains("CLEAN");
 
         assertFound(complete(), "event 1 DEC", 0, 1);
         tamper("UPDATE ledger_entries SET amount = 6 WHERE sequence = 7 AND entry = 1");
         assertFound(
-                new Reconciler(this::page, dataSource(), client, List.of()).run(false, false),
+                new Reconciler(this::page, pool, client, List.of()).run(false, false),
                 "account 1002 DEC",
                 396,
                 395);
@@ -284,12 +255,39 @@ class ReconcilerTest {
         assertThat(report.balances()).isEqualTo(4);
     }
 
-    private Report complete() {
-        return new Reconciler(this::page, dataSource(), client, List.of()).run(true, false);
+    private static void fill(final TestPostgres postgres, final String database) throws SQLException {
+        postgres.execute(database, """
+                SELECT ensure_partitions('2026-11-22 12:00:00Z');
+                INSERT INTO assets VALUES (1, 'DEC', 1, now()), (2, 'USD', 1, now());
+                INSERT INTO journal_position (consumer, sequence, position, chain_hash, frame_sequence, frame_position,
+                  frame_chain_hash) VALUES ('ledger', 5, 0, 0, 0, 0, 0);
+                INSERT INTO ledger_entries (sequence, entry, account_id, asset_id, amount, kind, booked_at)
+                SELECT s, e, account, asset, amount, kind, timestamptz '2026-11-22 12:00:00Z' FROM (VALUES
+                  (1, 0, -1, 1, -600, 3), (1, 1, 1001, 1, 600, 3),
+                  (2, 0, -1, 1, -400, 3), (2, 1, 1002, 1, 400, 3),
+                  (3, 0, -1, 2, -10000, 3), (3, 1, 1001, 2, 5000, 3), (3, 2, 1002, 2, 5000, 3),
+                  (5, 0, 1002, 1, -10, 1), (5, 1, 1001, 1, 10, 1),
+                  (5, 2, 1001, 2, -1000, 1), (5, 3, 1002, 2, 1000, 1)) v (s, e, account, asset, amount, kind);
+                INSERT INTO balances VALUES (1001, 1, 600, 10, 5), (1001, 2, 4000, 0, 5), (1002, 1, 390, 0, 5),
+                  (1002, 2, 5500, 500, 5);
+                INSERT INTO settlement_control (chain, custody_wallets, clearing_wallets, node_height, last_trade_id)
+                  VALUES (1, 1, 1, 3, 0);
+                INSERT INTO settlement_wallets (wallet_id, kind, kind_index, key_path, address, next_nonce, confirmed,
+                  target) VALUES (0, 'custody', 0, 'a', '%s', 0, 900, 900),
+                  (1000, 'clearing', 0, 'b', '%s', 1, 100, 100);
+                INSERT INTO settlement_batches (batch_id, chain, journal_sequence, after_trade_id, last_trade_id,
+                  trades, transfers, amount, state, created_at) VALUES (1, 1, 5, 0, 1, 1, 1, 50, 'confirmed', now());
+                INSERT INTO settlement_transfers (transfer_id, batch_id, chain, sender_wallet, recipient_wallet, amount,
+                  nonce, tx_id, body, state, block_height, created_at) VALUES
+                  (1, 1, 1, NULL, 1000, 150, 0, '%s', '', 'confirmed', 1, now()),
+                  (2, 1, 1, 1000, 0, 50, 0, '%s', '', 'confirmed', 2, now());
+                INSERT INTO settlement_external_flows (chain, tx_id, wallet_id, sender, amount, block_height)
+                  VALUES (1, 'x', 0, 's', 850, 1);
+                """.formatted(CUSTODY, CLEARING, FUNDING, TX));
     }
 
-    private DataSource dataSource() {
-        return PostgresAccess.direct(LedgerContexts.of(postgres, database));
+    private Report complete() {
+        return new Reconciler(this::page, pool, client, List.of()).run(true, false);
     }
 
     private BalancesPage page(final long cursor) {

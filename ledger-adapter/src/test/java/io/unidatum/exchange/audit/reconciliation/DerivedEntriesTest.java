@@ -33,9 +33,13 @@ class DerivedEntriesTest {
 
     private static final List<String> BALANCES_OF_TRADE =
             List.of("account 1 USD", "account 1000 A3", "account 1000 USD", "account 1003 A3", "account 1003 USD");
+    private static final TestPostgres.Preparation FIRST_MONTH =
+            (server, template) -> new GeneratedLedger(server.connections(template), 4)
+                    .addMonths(1, TRADES_PER_MONTH)
+                    .switchLayoutHalfwayThrough(0);
 
     private final TestPostgres postgres = TestPostgres.shared();
-    private final String name = postgres.createDatabase();
+    private final String name = postgres.createDatabase(FIRST_MONTH);
     private final HikariDataSource pool = postgres.dataSource(name, 2);
     private final Database database = new Database(pool);
     private GeneratedLedger ledger;
@@ -44,9 +48,7 @@ class DerivedEntriesTest {
 
     @BeforeEach
     void generate() throws SQLException {
-        ledger = new GeneratedLedger(postgres.connections(name), 4)
-                .addMonths(1, TRADES_PER_MONTH)
-                .switchLayoutHalfwayThrough(0);
+        ledger = GeneratedLedger.resume(postgres.connections(name));
         cluster = currentState();
         assertThat(subjects(false)).isEmpty();
         earlierCluster = cluster;

@@ -46,9 +46,10 @@ class HistoryArchiveTest {
 
     private static final List<String> TABLES =
             List.of("orders", "trades", "ledger_entries", "order_reductions", "order_status_changes");
+    private static final TestPostgres.Preparation FOUR_MONTHS = HistoryArchiveTest::generate;
 
     private final TestPostgres postgres = TestPostgres.shared();
-    private final String database = postgres.createDatabase();
+    private final String database = postgres.createDatabase(FOUR_MONTHS);
     private final DataSource source = postgres.connections(database);
 
     @TempDir
@@ -57,14 +58,8 @@ class HistoryArchiveTest {
     private GeneratedLedger ledger;
 
     @BeforeEach
-    void generate() throws SQLException {
-        ledger = new GeneratedLedger(source, 4).addMonths(4, TRADES_PER_MONTH).markReconciled();
-        execute("""
-                UPDATE orders SET client_order_id = E'a,"b"\\n\\\\.\\n', client_list_id = '' WHERE order_id = 3;
-                INSERT INTO order_reductions SELECT accepted_sequence, order_id, account_id, 1, 1, created_at, 1
-                FROM orders;
-                INSERT INTO order_status_changes SELECT account_id, accepted_sequence, order_id, created_at, 1
-                FROM orders""");
+    void resume() throws SQLException {
+        ledger = GeneratedLedger.resume(source);
     }
 
     @ParameterizedTest
@@ -329,6 +324,18 @@ class HistoryArchiveTest {
             }
             assertThat(maintenance.health().toMap()).containsEntry("status", "DEGRADED");
         }
+    }
+
+    private static void generate(final TestPostgres postgres, final String database) throws SQLException {
+        new GeneratedLedger(postgres.connections(database), 4)
+                .addMonths(4, TRADES_PER_MONTH)
+                .markReconciled();
+        postgres.execute(database, """
+                UPDATE orders SET client_order_id = E'a,"b"\\n\\\\.\\n', client_list_id = '' WHERE order_id = 3;
+                INSERT INTO order_reductions SELECT accepted_sequence, order_id, account_id, 1, 1, created_at, 1
+                FROM orders;
+                INSERT INTO order_status_changes SELECT account_id, accepted_sequence, order_id, created_at, 1
+                FROM orders""");
     }
 
     private interface Action {

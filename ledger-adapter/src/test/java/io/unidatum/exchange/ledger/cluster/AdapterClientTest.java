@@ -15,8 +15,11 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the adapter's commands against a real cluster node. */
+@Execution(ExecutionMode.SAME_THREAD)
 class AdapterClientTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int DEC = 1;
