@@ -23,6 +23,17 @@
       <artifactId>ledger-schema</artifactId>
     </dependency>
     <dependency>
+      <!-- The fixtures use only FreePorts, which needs none of the driver's libraries. -->
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>driver</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>networks</artifactId>
     </dependency>

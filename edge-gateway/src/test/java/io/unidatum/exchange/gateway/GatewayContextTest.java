@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.gateway.protocol.rest.RestVerticle;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.testing.TestCertificate;

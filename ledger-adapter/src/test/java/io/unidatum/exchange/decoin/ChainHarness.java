@@ -9,7 +9,7 @@ import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.unidatum.exchange.decoin.gate.DecoinGate;
 import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.decoin.gate.HeldPost;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.ledger.fence.Terms;
 import java.net.URI;
 import java.nio.file.Path;

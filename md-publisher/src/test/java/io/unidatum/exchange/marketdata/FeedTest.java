@@ -12,7 +12,7 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.market.RestingOrder;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeedLayout;

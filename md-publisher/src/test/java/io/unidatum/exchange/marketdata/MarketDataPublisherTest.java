@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.aeron.Aeron;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestOutcome;
 import io.unidatum.exchange.fixtures.cluster.TestSession;

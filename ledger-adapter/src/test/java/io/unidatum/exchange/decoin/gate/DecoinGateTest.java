@@ -15,7 +15,7 @@ import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

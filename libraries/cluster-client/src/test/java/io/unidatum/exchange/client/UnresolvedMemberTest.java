@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aeron.driver.MediaDriver;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestNames;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.testing.Slow;

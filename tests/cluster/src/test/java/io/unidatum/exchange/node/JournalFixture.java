@@ -8,7 +8,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.StreamCounter;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.node.archive.ArchiveCheck;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.drills.exchange.ArchivingPostgres;
-import io.unidatum.exchange.drills.exchange.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;

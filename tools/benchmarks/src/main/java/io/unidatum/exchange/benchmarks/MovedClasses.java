@@ -32,9 +32,11 @@ final class MovedClasses {
 
     /**
      * Helpers that version 0.3.0 has in the product's packages. Those in the benchmarks' jar go back there, because
-     * that version hides what they use from other packages, or starts its own class of that name.
+     * that version hides what they use from other packages, or starts its own class of that name. Version 0.4.0
+     * has two classes named {@code FreePorts}, and the nearer one lacks the method that the benchmarks call.
      */
     private static final Set<String> FORMER_HELPERS = Set.of(
+            "io/unidatum/exchange/fixtures/cluster/FreePorts",
             "io/unidatum/exchange/ledger/FrameStore",
             "io/unidatum/exchange/ledger/StepTimes",
             "io/unidatum/exchange/node/BenchmarkNode",

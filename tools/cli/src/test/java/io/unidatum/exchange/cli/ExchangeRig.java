@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.gateway.EdgeGateway;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.File;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;

@@ -8,7 +8,7 @@ import io.aeron.Publication;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestNames;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.gateway.ops.health;
 
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.CutLine;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;

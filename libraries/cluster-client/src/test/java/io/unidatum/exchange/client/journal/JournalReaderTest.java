@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.testing.Slow;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.util.ArrayList;

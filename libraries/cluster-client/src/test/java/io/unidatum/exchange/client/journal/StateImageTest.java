@@ -7,7 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.gateway.settings.TlsFiles;

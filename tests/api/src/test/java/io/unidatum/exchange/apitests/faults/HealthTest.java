@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.postgres.PostgresBinaries;
 import io.unidatum.exchange.gateway.EdgeGateway;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.apitests.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;

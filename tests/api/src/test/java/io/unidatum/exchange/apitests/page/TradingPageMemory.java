@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import java.util.Locale;

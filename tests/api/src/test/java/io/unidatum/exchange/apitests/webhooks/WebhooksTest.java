@@ -12,7 +12,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.WebhookReceiver;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.protocol.CommandEncoder;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.node.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.node.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.system.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.benchmarks.cluster;
 
 import io.unidatum.exchange.benchmarks.LaunchedProcess;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;

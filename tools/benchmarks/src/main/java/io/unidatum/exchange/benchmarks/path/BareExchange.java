@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.path;
 import io.unidatum.exchange.benchmarks.LaunchedProcess;
 import io.unidatum.exchange.benchmarks.cluster.BenchmarkNode;
 import io.unidatum.exchange.benchmarks.cluster.NodeCluster;
-import io.unidatum.exchange.drills.exchange.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.benchmarks.LaunchedProcess;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.cluster.EchoRoundTrip;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

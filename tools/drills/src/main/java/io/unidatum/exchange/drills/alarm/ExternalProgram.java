@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.alarm;
 
-import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;

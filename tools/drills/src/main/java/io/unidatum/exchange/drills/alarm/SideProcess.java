@@ -1,9 +1,9 @@
 package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 
 /** Runs, for one case, an additional process that {@code exchange run} does not start. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.File;

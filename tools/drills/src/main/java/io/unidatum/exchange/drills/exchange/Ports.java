@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills.exchange;
 
+import io.unidatum.exchange.driver.FreePorts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.fault;
 
-import io.unidatum.exchange.drills.exchange.FreePorts;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
 import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.fixtures.postgres.PostgresBinaries;

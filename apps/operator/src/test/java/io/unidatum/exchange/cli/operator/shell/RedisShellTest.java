@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.fixtures.cluster.FreePorts;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
