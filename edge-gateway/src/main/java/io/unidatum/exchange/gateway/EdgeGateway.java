@@ -357,7 +357,14 @@ public final class EdgeGateway implements AutoCloseable {
                 ex -> LOGGER.error("event=feeds_error", ex),
                 null,
                 new CompositeAgent(views.agent(), journalFeed, subscriber.get())));
-        AgentRunner.startOnThread(runner, Daemons.named("gateway-feeds"));
+        parts.keep(AgentRunner.startOnThread(runner, Daemons.named("gateway-feeds")), this::abandonStateImage);
+    }
+
+    /** Without a cluster, the search for an image would otherwise hold up the shutdown until it times out. */
+    private void abandonStateImage(final Thread feeds) {
+        if (views.agent().isLoadingImage()) {
+            feeds.interrupt();
+        }
     }
 
     private void onMarketLoop(final Runnable task) {

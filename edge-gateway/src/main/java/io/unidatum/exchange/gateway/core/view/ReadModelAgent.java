@@ -142,6 +142,11 @@ public final class ReadModelAgent implements Agent {
         return status;
     }
 
+    /** Whether the agent is looking for a state image or loading one, which blocks its thread. Thread safe. */
+    public boolean isLoadingImage() {
+        return !stopped && !follower.isLoaded();
+    }
+
     /** Completes on the read model's thread if the cluster's history turns out to contradict the view. */
     public CompletionStage<Void> historyLost() {
         return historyLost;
