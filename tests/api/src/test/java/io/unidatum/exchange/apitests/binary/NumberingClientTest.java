@@ -33,7 +33,7 @@ class NumberingClientTest {
     private static final int STORED_REQUESTS = 1;
 
     @AutoClose
-    private final Exchange exchange = Exchange.launch(1);
+    private final Exchange exchange = Exchange.launchForBackup();
 
     @Test
     @SuppressWarnings("try")

@@ -29,7 +29,7 @@ class RestoredExchangeTest {
 
     @Test
     void shouldNeitherRepeatAnIdNorResumeFromALostEvent(@TempDir final Path folder) throws Exception {
-        try (Exchange exchange = Exchange.launch(1)) {
+        try (Exchange exchange = Exchange.launchForBackup()) {
             final ExchangeTestCluster cluster = exchange.cluster();
             final Path backup = new NodeBackup(
                             cluster.members(),

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -49,6 +50,8 @@ class ConnectionLimitsTest {
         key = SANDBOX.exchange().createApiKey(76001, true, true);
         gateway = SANDBOX.gateway(ctx -> {
             ctx.tlsByProxy = true;
+            // Behind a proxy, a gateway would otherwise wait at its close for a load balancer to notice.
+            ctx.limits.drainTime = Duration.ofMillis(1);
             ctx.connections.maxWebSockets = LIMIT;
             ctx.connections.maxRestConnections = LIMIT;
             ctx.connections.maxWebSocketsPerAccount = 1;
