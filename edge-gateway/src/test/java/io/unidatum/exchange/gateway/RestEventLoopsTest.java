@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.gateway.protocol.rest.RestVerticle;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.TestCertificate;
 import java.io.IOException;
 import java.net.Socket;
@@ -51,6 +52,7 @@ class RestEventLoopsTest {
     }
 
     @Test
+    @Slow
     void shouldShareAFixedPortAndARenewedCertificate(@TempDir final Path first, @TempDir final Path second)
             throws Exception {
         final TestCertificate original = TestCertificate.create(first);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.TestCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Blocking an executor of handshakes has the effect of a burst of them. HTTP's is the internal pool of Vert.x. */
+@Slow
 class TlsHandshakeTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);

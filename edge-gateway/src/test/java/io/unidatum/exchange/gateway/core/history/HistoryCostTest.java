@@ -19,6 +19,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares a busy account's pages with plain queries, and checks that they read only a small part of its history. */
+@Slow
 class HistoryCostTest {
     private static final List<Long> BUSY = List.of(BUSY_ACCOUNT);
     private static final int LIMIT = 50;

@@ -11,6 +11,7 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Reads the same pages from one history in the original layout, and after a switch in its middle. */
+@Slow
 class HistoryLayoutsTest {
     private static final long TAKER = 1_002;
     private static final int LIMIT = 7;

@@ -17,6 +17,7 @@ import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -296,6 +297,7 @@ class HistoryTest {
 
     /** The first server accepts the connection but never responds, like a host that hangs. */
     @Test
+    @Slow
     void shouldReadFromTheNextServerWhenTheFirstOneDoesNotAnswer() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 History second = new History(

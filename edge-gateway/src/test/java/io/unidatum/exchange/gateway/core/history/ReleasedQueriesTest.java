@@ -6,6 +6,7 @@ import io.unidatum.exchange.fixtures.postgres.BusyLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Repository;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the plans of operators' own SQL after the switch to the compact layout. The queries use only the released
  * names and PostgreSQL's default settings. January is in the original layout, and February in the compact one.
  */
+@Slow
 class ReleasedQueriesTest {
     private static final Pattern SQL_BLOCK = Pattern.compile("(?s)```sql\n(.*?)```");
     private static final Pattern SELECT = Pattern.compile("(?ms)^ *SELECT .*?;");

@@ -18,6 +18,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.publicdata.OrderEventKind;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ class JournalFeedTest {
     private long timeNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
     @Test
+    @Slow
     void shouldAgreeBetweenGatewaysWhateverTheirImagesAndFrames() {
         Property.tries(6).check(seeds(), seed -> new JournalFeedTest().compareGateways(seed));
     }

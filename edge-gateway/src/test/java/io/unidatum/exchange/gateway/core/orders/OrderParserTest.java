@@ -15,6 +15,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -192,6 +193,7 @@ class OrderParserTest {
     }
 
     @Test
+    @Slow
     void shouldAnswerAnyInputWithAnOrderOrAStableCode() {
         assertThat(fuzz(ORDER, 15_000, json -> {
                     final OrderSpec order = parser.parseOrder(json);

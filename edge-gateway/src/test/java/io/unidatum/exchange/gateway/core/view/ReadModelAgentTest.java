@@ -11,6 +11,7 @@ import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestOutcome;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Steps the agent manually against a real cluster's journal. */
+@Slow
 class ReadModelAgentTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final long ONE = 100_000_000L;

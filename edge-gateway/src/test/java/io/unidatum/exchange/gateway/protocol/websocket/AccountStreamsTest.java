@@ -13,6 +13,7 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,6 +44,7 @@ class AccountStreamsTest {
     }
 
     @Test
+    @Slow
     void shouldSendTheSameMessagesForGroupsAsForSingleCommands() {
         Property.tries(2)
                 .check(

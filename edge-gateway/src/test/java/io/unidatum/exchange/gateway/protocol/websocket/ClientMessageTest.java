@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.market.Channel;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,7 @@ class ClientMessageTest {
     }
 
     @Test
+    @Slow
     void shouldAnswerAnyInputWithAMessageOrAStableCode() {
         final Random random = new Random(8_765);
         final String alphabet = "{}[]\":,.0123456789eE-truefalsn \\/";

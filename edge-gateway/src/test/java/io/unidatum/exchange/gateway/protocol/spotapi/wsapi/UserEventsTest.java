@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.GroupedFeeds;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UserEventsTest {
     @Test
+    @Slow
     void shouldSendTheSameEventsForGroupsAsForSingleCommands() {
         Property.tries(2).check(seeds(), seed -> GroupedFeeds.assertSameOutput(seed, UserEventsTest::subscribe));
     }
