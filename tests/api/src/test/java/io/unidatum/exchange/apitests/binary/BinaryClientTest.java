@@ -32,6 +32,7 @@ import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the parts of the Java client that depend on how a real exchange responds. */
+@Slow
 class BinaryClientTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(44);

@@ -36,6 +36,7 @@ import io.unidatum.exchange.sbe.session.HeartbeatEncoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.LogoutDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.TestCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -351,6 +352,7 @@ class BinaryGatewayTest {
     }
 
     @Test
+    @Slow
     void shouldDemandTlsOutsideTheDevelopmentMode(@TempDir final Path folder) throws Exception {
         final long key = SANDBOX.exchange().createApiKey(ACCOUNT, true, true);
         try (EdgeGateway open = SANDBOX.gateway(ctx -> {
@@ -381,6 +383,7 @@ class BinaryGatewayTest {
     }
 
     @Test
+    @Slow
     void shouldDisconnectASlowConsumer() throws Exception {
         try (EdgeGateway small = SANDBOX.gateway(ctx -> {
                     ctx.binary.port = 0;

@@ -19,6 +19,7 @@ import io.unidatum.exchange.sbe.session.EventsStartDecoder;
 import io.unidatum.exchange.sbe.session.FillDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.StreamKind;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the resume of a maker that was away while another account's events have filled the replay window. */
+@Slow
 class BinaryResumeTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(64);

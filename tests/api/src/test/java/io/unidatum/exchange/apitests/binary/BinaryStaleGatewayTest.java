@@ -7,11 +7,13 @@ import io.unidatum.exchange.apitests.fixtures.RawBinaryClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a gateway that has lost the cluster tells the clients of its binary port. */
+@Slow
 class BinaryStaleGatewayTest {
     private static final long ACCOUNT = 1001;
 

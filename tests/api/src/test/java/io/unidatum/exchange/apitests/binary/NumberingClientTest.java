@@ -19,6 +19,7 @@ import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a client that numbers its commands while the exchange's request store is full, and across a restore. */
+@Slow
 class NumberingClientTest {
     private static final int STORED_REQUESTS = 1;
 

@@ -32,6 +32,7 @@ import redis.embedded.RedisServer;
  * the market data publisher, PostgreSQL and Redis are real. The ledger adapter, which also reports on the DeCoin node,
  * is a fake.
  */
+@Slow
 class HealthTest {
     private static final int INSTRUMENTS = 4;
     private static final Map<String, Object> SETTLING = Map.of("status", "UP", "height", 5);
@@ -113,7 +114,6 @@ class HealthTest {
     }
 
     @Test
-    @Slow
     void shouldReportEachMembersFailureAndRecovery() {
         try (Exchange exchange = Exchange.launch(3);
                 EdgeGateway gateway = exchange.gateway(ctx -> {})) {

@@ -12,6 +12,7 @@ import io.unidatum.exchange.fixtures.cluster.ClusterRollback;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -19,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a running gateway, ledger and market data publisher react when the cluster loses an acknowledged order. */
+@Slow
 class LostHistoryTest {
     private static final String REASON = "is ahead of the leader's history";
     private static final String CODE = "HISTORY_LOST";

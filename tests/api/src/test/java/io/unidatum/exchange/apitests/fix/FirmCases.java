@@ -20,6 +20,7 @@ import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,6 +205,7 @@ abstract class FirmCases {
     }
 
     @Test
+    @Slow
     void shouldShowARebateInEveryProtocolAndTheWayToTheNextTier() {
         final RestClient maker = rest.as(1009);
         exchange.operate(
@@ -429,6 +431,7 @@ abstract class FirmCases {
     }
 
     @Test
+    @Slow
     void shouldCancelAFirmsOrdersInEveryProtocol() throws Exception {
         final long firm = 1005;
         final long key = key(firm);

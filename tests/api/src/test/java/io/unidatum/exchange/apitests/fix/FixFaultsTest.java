@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import quickfix.Message;
 
 /** Tests FIX sessions when a component that they depend on fails. */
+@Slow
 class FixFaultsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(52);
@@ -230,7 +231,6 @@ class FixFaultsTest {
     }
 
     @Test
-    @Slow
     void shouldCancelARefusedOrderThatIsResentWithItsCancel() {
         try (FixTrader trader = new FixTrader("REGRET", 52012, null, gateway.fixPort(FixPurpose.ORDERS))) {
             trader.awaitLogon();
@@ -248,7 +248,6 @@ class FixFaultsTest {
     }
 
     @Test
-    @Slow
     void shouldReportTheCancelOfAnUnreportedOrderAtTheClientsNextGateway() {
         try (EdgeGateway healthy = FixGateways.start(SANDBOX);
                 RawFixClient before = new RawFixClient(gateway.fixPort(FixPurpose.ORDERS), "MOVING")) {

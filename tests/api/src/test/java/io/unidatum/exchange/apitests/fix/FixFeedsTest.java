@@ -190,6 +190,7 @@ class FixFeedsTest {
     }
 
     @Test
+    @Slow
     void shouldNotFollowAnAccountWhoseKeyIsSwitchedOff() {
         final long other = exchange.createApiKey(1004, false, false);
         final long own = exchange.createApiKey(1003, false, true);
@@ -265,6 +266,7 @@ class FixFeedsTest {
     }
 
     @Test
+    @Slow
     void shouldShowAFirstSessionThatRuns() throws Exception {
         runFirstSession(Long.toString(exchange.createApiKey(1005, true, true)));
     }

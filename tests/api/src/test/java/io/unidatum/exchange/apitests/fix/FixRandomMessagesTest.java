@@ -12,6 +12,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Fuzzes a FIX session. Every message must get a response, and the session must survive. */
+@Slow
 class FixRandomMessagesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(54);

@@ -240,6 +240,7 @@ class FundsOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldWaitUntilLedgerReachesTheRequestedSequence() {
         final AtomicInteger questions = new AtomicInteger();
         serve(

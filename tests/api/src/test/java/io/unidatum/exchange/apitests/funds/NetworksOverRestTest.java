@@ -18,6 +18,7 @@ import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.util.HashMap;
@@ -167,6 +168,7 @@ class NetworksOverRestTest {
     }
 
     @Test
+    @Slow
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldLetThePageChooseANetwork() {
         try (Browser browser = Browser.launch()) {

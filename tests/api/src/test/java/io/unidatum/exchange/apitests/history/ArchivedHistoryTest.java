@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests customers' history queries while real trades are archived, and after they have been restored. */
+@Slow
 class ArchivedHistoryTest {
     private static final String FILLS = "/api/v1/account/fills";
     private static final String ORDERS = "/api/v1/orders";

@@ -19,6 +19,7 @@ import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A gateway with an empty history cache must return the same results as one with a full cache, or report that it
  * cannot.
  */
+@Slow
 class EvictedOrdersTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(87);

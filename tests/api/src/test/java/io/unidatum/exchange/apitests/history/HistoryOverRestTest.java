@@ -54,6 +54,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldHaveTheCandlesOfTheJournalAtEachGateway() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(2));
         final long lastMs = trades.get(trades.size() - 1).timeNs() / NS_PER_MS;
@@ -150,6 +151,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldFilterHistoryByPeriod() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(4));
         final long fromMs = trades.get(trades.size() / 3).timeNs() / NS_PER_MS;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * A gateway that starts from a snapshot must return the same orders as one that saw them live, or report that it
  * cannot. The original gateway keeps running, and each restart launches another one. Each test has its own accounts.
  */
+@Slow
 class ReadsAfterRestartTest {
 
     private static Exchange exchange;
@@ -194,7 +195,6 @@ class ReadsAfterRestartTest {
     }
 
     @Test
-    @Slow
     void shouldNotReportAnUnknownOrderWhileLedgerIsBehind() {
         final RestClient trader = trader(1009);
         books.awaitWritten(

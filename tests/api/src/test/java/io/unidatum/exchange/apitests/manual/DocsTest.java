@@ -7,6 +7,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -65,6 +66,7 @@ class DocsTest {
     }
 
     @Test
+    @Slow
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldFindPagesBySearchAndAnchor() {
         try (Browser browser = Browser.launch()) {
@@ -100,12 +102,14 @@ class DocsTest {
     }
 
     @Test
+    @Slow
     @Needs(Tool.NODE)
     void shouldShowAJavaScriptProgramThatRuns() throws IOException, InterruptedException {
         assertRuns("first.mjs", example("first.mjs"), Tool.NODE.path().toString());
     }
 
     @Test
+    @Slow
     void shouldShowAJavaProgramThatRuns() throws IOException, InterruptedException {
         final Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         assertRuns("First.java", example("First.java"), java.toString(), "-XX:TieredStopAtLevel=1");

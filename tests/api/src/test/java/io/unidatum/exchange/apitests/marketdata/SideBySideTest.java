@@ -14,12 +14,14 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.marketdata.MarketDataContext;
 import io.unidatum.exchange.marketdata.MarketDataPublisher;
 import io.unidatum.exchange.runtime.RedisAddress;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what a client sees when one of two gateways, or one of two market data publishers, fails. */
+@Slow
 class SideBySideTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(34);

@@ -9,6 +9,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -60,6 +61,7 @@ class CancelReplaceTest {
     }
 
     @Test
+    @Slow
     void shouldMoveAnOrderBackToAPriceThatItHad() {
         final SpotApiClient trader = trader(83003);
         trader.send("POST", "order", bid(10) + "&newClientOrderId=a");
@@ -75,6 +77,7 @@ class CancelReplaceTest {
     }
 
     @Test
+    @Slow
     void shouldPlaceOnceWithoutACancelIfThatIsAllowed() {
         final SpotApiClient trader = trader(83004);
 

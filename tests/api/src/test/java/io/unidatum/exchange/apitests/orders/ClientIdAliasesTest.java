@@ -12,6 +12,7 @@ import io.unidatum.exchange.apitests.fixtures.SteppingClock;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An id that a client gives to an existing order names it from the request on, after its close, and everywhere. */
+@Slow
 class ClientIdAliasesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(73);

@@ -10,6 +10,7 @@ import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.apitests.orders.Http2Client.Call;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Requests that are pipelined on one connection take effect in the order sent, whatever each must look up first. */
+@Slow
 class CommandOrderTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(35);

@@ -18,11 +18,13 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** During a rolling upgrade the cluster may be on encoding version 5, which has no minimum order value. */
+@Slow
 class OlderClusterOrdersTest {
     private static final int DEC_BTC = 4;
     private static final String ORDERS = "/api/v1/orders";

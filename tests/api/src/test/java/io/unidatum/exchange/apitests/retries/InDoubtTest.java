@@ -7,10 +7,12 @@ import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests the response to an order that is in flight when the cluster fails. */
+@Slow
 class InDoubtTest {
     private static final String ORDER = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"
             + "\"price\":5,\"client_order_id\":\"find-me\"}";

@@ -10,9 +10,11 @@ import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Tests which requests need room in the cluster's request store. */
+@Slow
 class NumberedOrdersTest {
     private static final int REQUESTS = 1_000;
     private static final String ORDER = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"

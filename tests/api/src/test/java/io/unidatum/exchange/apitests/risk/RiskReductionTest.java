@@ -19,6 +19,7 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.TestFactory;
  * that preceded it. Each case has an account of its own, and all cases go through a condition together.
  */
 @Needs({Tool.NODE, Tool.PYTHON})
+@Slow
 class RiskReductionTest {
     private static final long STRANGER = 1_001;
     private static final long API_KEY_OFFSET = 7_000_000;

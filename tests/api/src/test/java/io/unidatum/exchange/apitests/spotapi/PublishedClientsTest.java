@@ -21,6 +21,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -48,6 +49,7 @@ import org.knowm.xchange.instrument.Instrument;
 import org.knowm.xchange.service.trade.TradeService;
 
 /** Tests unmodified third-party clients, configured as described in docs/developers/clients.md. */
+@Slow
 class PublishedClientsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(28);

@@ -8,12 +8,14 @@ import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests retries that use the same client order id with a new timestamp and signature. */
+@Slow
 class SpotApiRetryTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(22);

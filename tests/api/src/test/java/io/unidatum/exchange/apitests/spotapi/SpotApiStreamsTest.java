@@ -10,6 +10,7 @@ import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.data.Offset;
@@ -290,6 +291,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
+    @Slow
     void shouldWelcomeASilentClientAndStillAcceptSpotApiMessages() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws")) {
             client.next("welcome");

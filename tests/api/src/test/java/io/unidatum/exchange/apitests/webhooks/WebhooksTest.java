@@ -136,6 +136,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldReportTransfersBothWaysOnlyIfAskedTo() throws IOException {
         final long desk = customer.post("/api/v1/account/sub-accounts", "{\"name\":\"Desk\"}")
                 .json()
@@ -224,6 +225,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldCountALateReportUnlessTheEndpointWasTakenOver() throws Exception {
         CloseHelper.closeAll(senders);
         try {
@@ -272,6 +274,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldServeOthersWhileOneIsSlowAndReplayAfterTheMessageInFlight() throws IOException {
         receiver.status = nth -> nth == 2 ? WebhookReceiver.HOLD : 204;
         final JsonNode webhook = register("");
@@ -376,6 +379,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldEndWithItsApiKeyAndContinueWithAnother() {
         final long reading = SANDBOX.exchange().createApiKey(account, false, true);
         final long next = SANDBOX.exchange().createApiKey(account, true, true);
@@ -423,6 +427,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseLocalhostInProduction() throws IOException {
         final long key = SANDBOX.exchange().createApiKey(account, true, true);
         final int statusPort = FreePorts.basePort(1);

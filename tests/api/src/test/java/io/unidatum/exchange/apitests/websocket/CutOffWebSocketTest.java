@@ -9,10 +9,12 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests the notices that a gateway sends to WebSocket clients after it has lost the cluster. */
+@Slow
 class CutOffWebSocketTest {
     private static final long ACCOUNT = 1_001;
     private static final String LOGOUT = "{\"type\":\"logout\"}";

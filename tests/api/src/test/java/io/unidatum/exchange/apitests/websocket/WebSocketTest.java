@@ -10,6 +10,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -180,6 +181,7 @@ class WebSocketTest {
     }
 
     @Test
+    @Slow
     void shouldSendSnapshotsThatEveryLibraryTakes() {
         final int count = 2_304;
         final String order =
@@ -391,6 +393,7 @@ class WebSocketTest {
     }
 
     @Test
+    @Slow
     void shouldDropConnectionsThatSendNothing() throws IOException {
         try (Socket silent = new Socket("127.0.0.1", gateway.webSocketPort())) {
             silent.setSoTimeout(30_000);
