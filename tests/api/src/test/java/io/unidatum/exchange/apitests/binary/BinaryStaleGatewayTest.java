@@ -11,9 +11,12 @@ import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests what a gateway that has lost the cluster tells the clients of its binary port. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class BinaryStaleGatewayTest {
     private static final long ACCOUNT = 1001;
 

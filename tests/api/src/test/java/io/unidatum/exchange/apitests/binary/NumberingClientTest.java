@@ -28,9 +28,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests a client that numbers its commands while the exchange's request store is full, and across a restore. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class NumberingClientTest {
     private static final int STORED_REQUESTS = 1;
 

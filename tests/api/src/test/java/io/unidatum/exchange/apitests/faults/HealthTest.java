@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import redis.embedded.RedisServer;
 
 /**
@@ -33,6 +35,7 @@ import redis.embedded.RedisServer;
  * is a fake.
  */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class HealthTest {
     private static final int INSTRUMENTS = 4;
     private static final Map<String, Object> SETTLING = Map.of("status", "UP", "height", 5);

@@ -18,9 +18,12 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests how a running gateway, ledger and market data publisher react when the cluster loses an acknowledged order. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class LostHistoryTest {
     private static final String REASON = "is ahead of the leader's history";
     private static final String CODE = "HISTORY_LOST";

@@ -16,9 +16,12 @@ import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Loses PostgreSQL's standby and then the primary's host, under a ledger and a gateway with their real timeouts. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class PostgresFailoverTest {
     private static final String ORDER = "|55=DECUSD|54=1|40=2|38=1|44=30";
     private static final String WEBHOOKS = "/api/v1/account/webhooks";

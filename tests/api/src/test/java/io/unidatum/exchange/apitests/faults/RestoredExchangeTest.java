@@ -18,9 +18,12 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the clients' view after the nodes are restored from a backup that lacks the last transfer. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class RestoredExchangeTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final String SECRET = "0123456789abcdef".repeat(2);

@@ -15,9 +15,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Damages an exchange of its own, and expects FIX sessions to be told. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class FixNoticesTest {
     @Test
     void shouldAnnounceArchivedReportsAndALostCluster() throws SQLException {

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Fuzzes a FIX session. Every message must get a response, and the session must survive. */
 @Slow
+@Isolated("it reads the log of the whole process")
 class FixRandomMessagesTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(54);

@@ -20,10 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the FIX Trading Community's session-level test cases that apply to an acceptor. */
+@Isolated("FixClock replaces the clock of every FIX session in the process")
 class FixSessionTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(55);

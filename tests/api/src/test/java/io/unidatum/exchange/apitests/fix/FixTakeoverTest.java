@@ -36,14 +36,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 
 /**
  * Kills and pauses gateways while a FIX client trades. The client must resume at another gateway with the same sequence
- * numbers, and receive each order and trade report exactly once.
+ * numbers, and receive each order and trade report exactly once. The tests take turns, because they share the gateways.
  */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class FixTakeoverTest {
     private static final long ACCOUNT = 1005;
     private static final int ORDERS = 400;
@@ -98,6 +101,7 @@ class FixTakeoverTest {
     }
 
     @Test
+    @Execution(ExecutionMode.SAME_THREAD)
     void shouldLoseAndDuplicateNothingWhenGatewaysDie() throws Exception {
         try (FixTrader trader = new FixTrader("LIVES", ACCOUNT, null, one.fixPort(), other.fixPort())) {
             trader.awaitLogon();
@@ -131,6 +135,7 @@ class FixTakeoverTest {
     }
 
     @Test
+    @Execution(ExecutionMode.SAME_THREAD)
     void shouldAnswerEveryOrderOnceWhenAGatewayStalls() throws Exception {
         final List<FixTrader> traders = new ArrayList<>();
         try {
@@ -173,6 +178,7 @@ class FixTakeoverTest {
     }
 
     @Test
+    @Execution(ExecutionMode.SAME_THREAD)
     void shouldAskAgainForOrdersThatWaitedWhileTheGatewayStalled() throws Exception {
         final String order = "11=w1|55=DECUSD|54=1|40=2|38=1|44=40|";
         try (Connection blocker = DriverManager.getConnection(books.postgresUrl());
@@ -208,6 +214,7 @@ class FixTakeoverTest {
     }
 
     @Test
+    @Execution(ExecutionMode.SAME_THREAD)
     void shouldNotTakeASessionBackForALogonThatWaitedWhileTheGatewayStalled() throws Exception {
         final List<RawFixClient> connections = new ArrayList<>();
         try {

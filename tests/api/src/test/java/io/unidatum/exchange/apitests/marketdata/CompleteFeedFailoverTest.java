@@ -32,9 +32,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Rebuilds a book from the complete level 3 feed while traders keep trading and the cluster loses its leader. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("try")
 class CompleteFeedFailoverTest {
     private static final String SYMBOL = "DEC/USD";

@@ -10,9 +10,12 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the response to an order that is in flight when the cluster fails. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class InDoubtTest {
     private static final String ORDER = "{\"symbol\":\"DEC/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,"
             + "\"price\":5,\"client_order_id\":\"find-me\"}";

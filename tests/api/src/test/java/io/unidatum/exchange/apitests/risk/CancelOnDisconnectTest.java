@@ -1,11 +1,9 @@
 package io.unidatum.exchange.apitests.risk;
 
-import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
@@ -28,9 +26,6 @@ class CancelOnDisconnectTest {
     private static final long ACCOUNT = 13011;
     private static final String ORDER =
             "{\"symbol\":\"BTC13/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":7}";
-
-    /** An order in a standard market, for the tests that launch their own cluster. */
-    private static final String STANDARD_ORDER = ORDER.replace("BTC13", "BTC");
 
     private static EdgeGateway gateway;
     private static RestClient rest;
@@ -209,103 +204,7 @@ class CancelOnDisconnectTest {
         }
     }
 
-    @Test
-    @Slow
-    void shouldNotMistakeAnElectionForADisconnect() {
-        try (Exchange exchange = Exchange.launch(3);
-                EdgeGateway ownGateway = exchange.gateway(ctx -> {})) {
-            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
-            final String orderId;
-            final WsClient socket = connect(ownGateway);
-            try (socket) {
-                final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":0")
-                        .get("connection_id")
-                        .asText();
-                orderId = client.with("X-Connection-Id", id)
-                        .post("/api/v1/orders", STANDARD_ORDER)
-                        .text("order_id");
-                exchange.cluster().abort(exchange.cluster().awaitLeader());
-                await().ignoreExceptions()
-                        .until(() -> client.with("X-Connection-Id", id)
-                                        .post("/api/v1/orders", STANDARD_ORDER)
-                                        .status()
-                                == 201);
-                assertThat(client.get("/api/v1/orders/" + orderId).text("status"))
-                        .isEqualTo("new");
-                assertThat(socket.isClosed()).isFalse();
-            }
-            awaitCancelled(client, orderId, "disconnect");
-        }
-    }
-
-    @Test
-    @Slow
-    void shouldRegisterOpenConnectionsInANewSession() {
-        try (Exchange exchange = Exchange.launch(1);
-                EdgeGateway ownGateway = exchange.gateway(ctx -> ctx.limits.orderTimeout = Duration.ofSeconds(3))) {
-            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
-            try (WsClient socket = connect(ownGateway)) {
-                final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":60000")
-                        .get("connection_id")
-                        .asText();
-                final String orderId = client.with("X-Connection-Id", id)
-                        .post("/api/v1/orders", STANDARD_ORDER)
-                        .text("order_id");
-                exchange.cluster().abort(0);
-                // Keep the node down until the gateway has abandoned its session.
-                await().until(() -> "NO_LEADER"
-                        .equals(client.post("/api/v1/orders", STANDARD_ORDER).code()));
-                exchange.cluster().start(0);
-                await().until(() ->
-                        client.post("/api/v1/orders", STANDARD_ORDER).status() == 201);
-                // By now the cluster has closed the old session and marked the connection as lost.
-                await().until(() -> "open"
-                        .equals(client.get("/api/v1/account/risk")
-                                .json()
-                                .at("/connections/0/state")
-                                .asText()));
-                assertThat(client.get("/api/v1/orders/" + orderId).text("status"))
-                        .isEqualTo("new");
-                assertThat(socket.isClosed()).isFalse();
-            }
-        }
-    }
-
-    @Test
-    @Slow
-    void shouldKeepOrdersWhenADiskStallCostsTwoClusterSessions() {
-        try (Exchange exchange = Exchange.launchDurable();
-                EdgeGateway ownGateway = exchange.gateway(ctx -> {});
-                WsClient socket = connect(ownGateway)) {
-            final RestClient client = new RestClient(ownGateway.restPort()).as(FIRST_ACCOUNT);
-            final String id = open(socket, FIRST_ACCOUNT, "\"grace_ms\":0")
-                    .get("connection_id")
-                    .asText();
-            final String orderId = client.with("X-Connection-Id", id)
-                    .post("/api/v1/orders", STANDARD_ORDER)
-                    .text("order_id");
-
-            final long firstSession = ownGateway.clusterSessionId();
-            exchange.cluster().holdDisk(0, true);
-            await().until(() -> ownGateway.clusterSessionId() >= firstSession + 2);
-            exchange.cluster().holdDisk(0, false);
-            await().until(() -> client.post("/api/v1/orders", STANDARD_ORDER).status() == 201);
-
-            // The abandoned sessions time out after 10 s, and their connections close after another 10 s.
-            await().during(Duration.ofSeconds(22))
-                    .pollInterval(Duration.ofMillis(200))
-                    .until(() ->
-                            "new".equals(client.get("/api/v1/orders/" + orderId).text("status")));
-            assertThat(client.get("/api/v1/account/risk")
-                            .json()
-                            .at("/connections/0/state")
-                            .asText())
-                    .isEqualTo("open");
-            assertThat(socket.isClosed()).isFalse();
-        }
-    }
-
-    private static WsClient connect(final EdgeGateway to) {
+    static WsClient connect(final EdgeGateway to) {
         final WsClient client = WsClient.connect(to.webSocketPort());
         client.next("welcome");
         return client;
@@ -315,7 +214,7 @@ class CancelOnDisconnectTest {
         return open(socket, ACCOUNT, fields);
     }
 
-    private static JsonNode open(final WsClient socket, final long account, final String fields) {
+    static JsonNode open(final WsClient socket, final long account, final String fields) {
         return socket.send("{\"type\":\"auth\",\"account\":\"" + account + "\",\"cancel_on_disconnect\":true," + fields
                         + "}")
                 .next("authenticated");
@@ -325,7 +224,7 @@ class CancelOnDisconnectTest {
         return trader.with("X-Connection-Id", connectionId).post("/api/v1/orders", ORDER);
     }
 
-    private static void awaitCancelled(final RestClient client, final String orderId, final String reason) {
+    static void awaitCancelled(final RestClient client, final String orderId, final String reason) {
         await().until(() ->
                 reason.equals(client.get("/api/v1/orders/" + orderId).text("cancel_reason")));
     }

@@ -12,9 +12,12 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the notices that a gateway sends to WebSocket clients after it has lost the cluster. */
 @Slow
+@Execution(ExecutionMode.CONCURRENT)
 class CutOffWebSocketTest {
     private static final long ACCOUNT = 1_001;
     private static final String LOGOUT = "{\"type\":\"logout\"}";
