@@ -131,6 +131,31 @@ class BuildScriptTest {
     }
 
     @Test
+    void shouldBuildForTheTestsAgainOnlyAfterAChangeOrACleanedModule() throws Exception {
+        final Path source = write("gateway/src/Gateway.java", "");
+        final Path classes = Files.createDirectories(root.resolve("gateway/target/test-classes"));
+        assertThat(build("testable")).contains("module 2 of 2");
+        assertThat(build("testable")).isEmpty();
+
+        Files.delete(classes);
+        assertThat(build("testable")).contains("module 2 of 2");
+        Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(build("testable")).contains("module 2 of 2");
+    }
+
+    @Test
+    void shouldBuildWhatAModuleDependsOnOnlyIfAnotherModuleHasChanged() throws Exception {
+        final Path own = write("gateway/src/Gateway.java", "");
+        final Path other = write("gateway-client/src/Client.java", "");
+        assertThat(build("upstream", "gateway")).contains("module 2 of 2");
+
+        Files.setLastModifiedTime(own, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(build("upstream", "gateway")).isEmpty();
+        Files.setLastModifiedTime(other, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(build("upstream", "gateway")).contains("module 2 of 2");
+    }
+
+    @Test
     void shouldEndMavenWhenTerminated() throws Exception {
         write("target/hold", "");
         final Path pidFile = write("target/maven.pid", "");
@@ -155,14 +180,15 @@ class BuildScriptTest {
         assertThat(build("prepare")).contains("prepare: no room");
     }
 
-    private String build(final String kind) throws Exception {
-        assertThat(exitCode(start(kind))).isZero();
+    private String build(final String... arguments) throws Exception {
+        assertThat(exitCode(start(arguments))).isZero();
         return output();
     }
 
-    private Process start(final String kind) throws IOException {
-        final ProcessBuilder builder = new ProcessBuilder(
-                        root.resolve(SCRIPTS + "build").toString(), kind)
+    private Process start(final String... arguments) throws IOException {
+        final List<String> command = new ArrayList<>(List.of(arguments));
+        command.add(0, root.resolve(SCRIPTS + "build").toString());
+        final ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("target/output").toFile());
         builder.environment().put("BUILD_REPORT_S", "1");
