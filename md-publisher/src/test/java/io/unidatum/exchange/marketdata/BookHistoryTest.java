@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.market.RestingOrder;
+import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
-import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,14 +18,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Compares the publisher's books with the state machine's, over random histories that use all features. */
 class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     private static final int COMMANDS = 400;
 
-    final List<EventScript.Frame> journal = new ArrayList<>();
+    final List<JournalFrame> journal = new ArrayList<>();
     private final Map<Integer, Integer> eventsByTemplate = new HashMap<>();
     private PublishedMarkets markets = new PublishedMarkets(this);
 
@@ -34,7 +32,7 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     void booksAreTheStateMachinesAfterEveryCommand() {
         Property.tries(30).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
-            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower::append);
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower.sink());
             follower.deliverFrom(0);
             for (int i = 0; i < COMMANDS; i++) {
                 final int known = follower.journal.size();
@@ -49,18 +47,10 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     void booksFromAnImageInTheMiddleAreThoseOfTheWholeJournal() {
         Property.tries(20).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
-            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower::append);
+            final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower.sink());
             history.run(new Random(seed).nextInt(COMMANDS));
             final ImageLoader loader = new ImageLoader(() -> new PublishedMarkets(follower));
-            history.machine().takeSnapshot((buffer, offset, length) -> {
-                final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
-                loader.onSnapshotMessage(
-                        header.templateId(),
-                        buffer,
-                        offset + MessageHeaderDecoder.ENCODED_LENGTH,
-                        header.blockLength(),
-                        header.version());
-            });
+            EngineMarkets.image(history.machine(), loader);
             follower.markets = loader.markets();
             follower.assertSameBooks(history);
 
@@ -75,7 +65,7 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     void booksOfEncodingVersionOneAreReadAsEver() {
         Property.tries(5).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
-            final RandomHistory history = new RandomHistory(seed, 1, follower::append);
+            final RandomHistory history = new RandomHistory(seed, 1, follower.sink());
             history.run(COMMANDS);
             follower.deliverFrom(0);
             follower.assertSameBooks(history);
@@ -113,26 +103,8 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
         return true;
     }
 
-    void append(
-            final DirectBuffer buffer,
-            final int offset,
-            final int length,
-            final long firstSequence,
-            final int count,
-            final long chainHash,
-            final long position) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        final JournalFrameDecoder frame =
-                new JournalFrameDecoder().wrapAndApplyHeader(new UnsafeBuffer(bytes), 0, new MessageHeaderDecoder());
-        journal.add(new EventScript.Frame(
-                bytes,
-                firstSequence,
-                count,
-                frame.time(),
-                position,
-                chainHash,
-                frame.flags().lastOfCommand()));
+    private JournalSink sink() {
+        return JournalFrame.copyingTo(journal::add);
     }
 
     void deliverFrom(final int first) {

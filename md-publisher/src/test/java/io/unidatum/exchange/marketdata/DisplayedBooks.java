@@ -23,8 +23,8 @@ final class DisplayedBooks {
             long statusUntil,
             long sequence,
             long lastPrice,
-            Map<Long, ModelExchange.Level> bids,
-            Map<Long, ModelExchange.Level> asks,
+            Map<Long, Level> bids,
+            Map<Long, Level> asks,
             List<Order> orders) {}
 
     record Order(Side side, long price, long displayed) {}
@@ -72,14 +72,10 @@ final class DisplayedBooks {
                 final boolean hasPlace = snapshotVersion >= WITH_PLACES;
                 if (!hasPlace || order.place() == OrderPlace.BOOK) {
                     final Book book = books.get(order.instrumentId());
-                    book.orders.add(
-                            new Order(order.side(), order.price(), hasPlace ? order.visible() : order.leaves()));
+                    final long displayed = hasPlace ? order.visible() : order.leaves();
+                    book.orders.add(new Order(order.side(), order.price(), displayed));
                     (order.side() == Side.BUY ? book.bids : book.asks)
-                            .merge(
-                                    order.price(),
-                                    new ModelExchange.Level(hasPlace ? order.visible() : order.leaves(), 1),
-                                    (a, b) -> new ModelExchange.Level(
-                                            a.quantity() + b.quantity(), a.orders() + b.orders()));
+                            .merge(order.price(), new Level(displayed, 1), Level::plus);
                 }
             }
             default -> {

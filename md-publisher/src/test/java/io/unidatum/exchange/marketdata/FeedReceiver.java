@@ -25,8 +25,8 @@ import org.agrona.DirectBuffer;
 final class FeedReceiver implements AutoCloseable {
     /** The data received for one instrument. */
     static final class Book {
-        private final Map<Long, ModelExchange.Level> bids = new TreeMap<>(Comparator.reverseOrder());
-        private final Map<Long, ModelExchange.Level> asks = new TreeMap<>();
+        private final Map<Long, Level> bids = new TreeMap<>(Comparator.reverseOrder());
+        private final Map<Long, Level> asks = new TreeMap<>();
         private final List<LastTrade> trades = new ArrayList<>();
         private InstrumentStatus status;
         private long sequence = -1;
@@ -36,11 +36,11 @@ final class FeedReceiver implements AutoCloseable {
         private WindowSummary window;
         private long lastPrice;
 
-        Map<Long, ModelExchange.Level> bids() {
+        Map<Long, Level> bids() {
             return bids;
         }
 
-        Map<Long, ModelExchange.Level> asks() {
+        Map<Long, Level> asks() {
             return asks;
         }
 
@@ -142,10 +142,10 @@ final class FeedReceiver implements AutoCloseable {
         book.bids.clear();
         book.asks.clear();
         for (final BookSnapshotDecoder.BidsDecoder level : snapshot.bids()) {
-            book.bids.put(level.price(), new ModelExchange.Level(level.quantity(), (int) level.orderCount()));
+            book.bids.put(level.price(), new Level(level.quantity(), (int) level.orderCount()));
         }
         for (final BookSnapshotDecoder.AsksDecoder level : snapshot.asks()) {
-            book.asks.put(level.price(), new ModelExchange.Level(level.quantity(), (int) level.orderCount()));
+            book.asks.put(level.price(), new Level(level.quantity(), (int) level.orderCount()));
         }
     }
 
@@ -163,11 +163,11 @@ final class FeedReceiver implements AutoCloseable {
         book.sequence = update.lastSequence();
         book.status = update.status();
         for (final BookUpdateDecoder.LevelsDecoder level : update.levels()) {
-            final Map<Long, ModelExchange.Level> side = level.side() == Side.BUY ? book.bids : book.asks;
+            final Map<Long, Level> side = level.side() == Side.BUY ? book.bids : book.asks;
             if (level.quantity() == 0) {
                 side.remove(level.price());
             } else {
-                side.put(level.price(), new ModelExchange.Level(level.quantity(), (int) level.orderCount()));
+                side.put(level.price(), new Level(level.quantity(), (int) level.orderCount()));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.marketdata;
 
+import static io.unidatum.exchange.marketdata.EngineMarkets.TICK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,7 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.market.RestingOrder;
 import io.unidatum.exchange.driver.FreePorts;
+import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeedLayout;
@@ -42,9 +44,8 @@ import org.junit.jupiter.api.Test;
 class FeedTest implements JournalHandler {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long RESEND_DUE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long TICK = Decimal8.ONE / 100;
 
-    private final ModelExchange model = new ModelExchange(new EventScript());
+    private final EngineMarkets engine = new EngineMarkets();
     private final Random random = new Random(42);
     private final int port = FreePorts.basePort(1);
     private ClientDriver driver;
@@ -66,7 +67,7 @@ class FeedTest implements JournalHandler {
                 new ReceiverCount(aeron.countersReader(), "127.0.0.1:" + port),
                 TimeUnit.MILLISECONDS.toNanos(250));
         markets = new PublishedMarkets(feed);
-        deliver(model.genesis());
+        deliver(engine.genesis());
     }
 
     @AfterEach
@@ -84,7 +85,7 @@ class FeedTest implements JournalHandler {
                             && receiver.book(2).sequence() >= 0
                             && receiver.book(3).sequence() >= 0);
             for (int i = 0; i < 5_000; i++) {
-                deliver(model.randomCommand(random));
+                deliver(engine.randomCommand(random));
                 step(receiver);
             }
             until(receiver, () -> isCaughtUp(receiver));
@@ -92,10 +93,10 @@ class FeedTest implements JournalHandler {
             assertThat(orders.isConnected())
                     .as("orders are sent though nobody asked")
                     .isFalse();
-            for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+            for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
                 assertThat(receiver.book(i).updates()).isGreaterThan(100);
                 assertThat(receiver.book(i).gaps()).isZero();
-                assertThat(receiver.book(i).trades()).isEqualTo(model.trades(i));
+                assertThat(receiver.book(i).trades()).isEqualTo(engine.trades(i));
             }
         }
     }
@@ -120,7 +121,7 @@ class FeedTest implements JournalHandler {
 
     private void tradeAndAwaitOrders(final FeedReceiver receiver, final OrderReceiver level3) {
         for (int i = 0; i < 300 || markets.market(1).orderCount() == 0; i++) {
-            deliver(model.randomCommand(random));
+            deliver(engine.randomCommand(random));
             step(receiver);
             level3.poll();
         }
@@ -142,7 +143,7 @@ class FeedTest implements JournalHandler {
         feed.goLive(System.nanoTime());
         try (FeedReceiver first = new FeedReceiver(aeron, port)) {
             for (int i = 0; i < 2_000; i++) {
-                deliver(model.randomCommand(random));
+                deliver(engine.randomCommand(random));
                 step(first);
             }
             until(first, () -> isCaughtUp(first));
@@ -153,7 +154,7 @@ class FeedTest implements JournalHandler {
                 });
                 assertSameMarkets(second);
                 until(second, () -> second.book(3).trades().size() >= 50);
-                final List<LastTrade> all = model.trades(3);
+                final List<LastTrade> all = engine.trades(3);
                 assertThat(second.book(3).trades()).isEqualTo(all.subList(all.size() - 50, all.size()));
                 assertThat(second.heartbeats()).isPositive();
             }
@@ -164,7 +165,7 @@ class FeedTest implements JournalHandler {
     void sendsNoPastUpdatesBeforeItIsLive() {
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
             for (int i = 0; i < 2_000; i++) {
-                deliver(model.randomCommand(random));
+                deliver(engine.randomCommand(random));
                 step(receiver);
             }
             feed.goLive(System.nanoTime());
@@ -184,9 +185,9 @@ class FeedTest implements JournalHandler {
             final long sequenceBefore = receiver.book(1).sequence();
             // Send far more than fits into the receiver's window while it is not polling.
             for (int i = 0; i < 20_000; i++) {
-                deliver(model.order(
+                deliver(engine.order(
                         1, i % 2 == 0 ? Side.BUY : Side.SELL, (100 + i % 7) * TICK, Decimal8.ONE, i % 3 == 0));
-                feed.doWork(System.nanoTime(), markets, model.script().sequence(), model.time());
+                stepFeed(System.nanoTime());
             }
             assertThat(markets.market(1).flushedSequence())
                     .isLessThan(markets.market(1).sequence());
@@ -203,8 +204,8 @@ class FeedTest implements JournalHandler {
         final Subscription subscription = useNarrowFeed();
         trade(600);
         feed.goLive(0);
-        feed.doWork(0, markets, model.script().sequence(), model.time());
-        feed.doWork(RESEND_DUE_NS, markets, model.script().sequence(), model.time());
+        stepFeed(0);
+        stepFeed(RESEND_DUE_NS);
         trade(1);
 
         assertThat(receiveRunsOfTrades(subscription)).containsExactly(tradeSequences());
@@ -222,15 +223,15 @@ class FeedTest implements JournalHandler {
 
     @Test
     void countsATradeOnceIfItsMarketWasSavedAfterTheCommonPoint() {
-        final List<EventScript.Frame> frames = new ArrayList<>(model.order(1, Side.SELL, TICK, Decimal8.ONE, false));
-        frames.addAll(model.order(1, Side.BUY, TICK, Decimal8.ONE, true));
+        final List<JournalFrame> frames = new ArrayList<>(engine.order(1, Side.SELL, TICK, Decimal8.ONE, false));
+        frames.addAll(engine.order(1, Side.BUY, TICK, Decimal8.ONE, true));
         deliver(frames);
         final TradeWindow window = markets.market(1).window();
         final SavedTrades.SavedMarket saved = new SavedTrades.SavedMarket(
-                List.copyOf(model.trades(1)), List.of(window.minute(window.newestMinute())));
+                List.copyOf(engine.trades(1)), List.of(window.minute(window.newestMinute())));
 
         markets = new PublishedMarkets(feed);
-        final PublishedMarket restored = markets.add(1, ModelExchange.SYMBOLS[0]);
+        final PublishedMarket restored = markets.add(1, EngineMarkets.SYMBOLS[0]);
         markets.restoreTrades(new SavedTrades(JournalPoint.START, Map.of(restored.symbol(), saved)));
         deliver(frames);
         trade(1);
@@ -242,7 +243,7 @@ class FeedTest implements JournalHandler {
     @Test
     void deepBookIsCutInSnapshotsAtTheBestLevels() {
         for (int i = 0; i < 1_500; i++) {
-            deliver(model.order(2, Side.BUY, (10_000 - i) * TICK, Decimal8.ONE, false));
+            deliver(engine.order(2, Side.BUY, (10_000 - i) * TICK, Decimal8.ONE, false));
         }
         feed.goLive(System.nanoTime());
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
@@ -287,19 +288,19 @@ class FeedTest implements JournalHandler {
         await().until(() -> subscription.isConnected() && publication.availableWindow() > 0);
         feed = new Feed(publication, new OrderFeed(orders), () -> 1, TimeUnit.MILLISECONDS.toNanos(250));
         markets = new PublishedMarkets(feed);
-        markets.add(1, ModelExchange.SYMBOLS[0]);
+        markets.add(1, EngineMarkets.SYMBOLS[0]);
         return subscription;
     }
 
     private void trade(final int count) {
         for (int i = 0; i < count; i++) {
-            deliver(model.order(1, Side.SELL, TICK, Decimal8.ONE, false));
-            deliver(model.order(1, Side.BUY, TICK, Decimal8.ONE, true));
+            deliver(engine.order(1, Side.SELL, TICK, Decimal8.ONE, false));
+            deliver(engine.order(1, Side.BUY, TICK, Decimal8.ONE, true));
         }
     }
 
     private List<Long> tradeSequences() {
-        return model.trades(1).stream().map(LastTrade::instrumentSequence).toList();
+        return engine.trades(1).stream().map(LastTrade::instrumentSequence).toList();
     }
 
     /** Receives up to the newest trade. Returns the trades' sequences, split wherever a snapshot came between them. */
@@ -320,7 +321,7 @@ class FeedTest implements JournalHandler {
             }
         };
         await().until(() -> {
-            feed.doWork(RESEND_DUE_NS, markets, model.script().sequence(), model.time());
+            stepFeed(RESEND_DUE_NS);
             while (subscription.poll(handler, 1) > 0) {
                 if (runs.getLast().contains(newest)) {
                     return true;
@@ -331,12 +332,17 @@ class FeedTest implements JournalHandler {
         return List.copyOf(runs);
     }
 
-    private void deliver(final List<EventScript.Frame> frames) {
+    private void deliver(final List<JournalFrame> frames) {
         frames.forEach(frame -> frame.deliver(this));
     }
 
+    private void stepFeed(final long nowNs) {
+        final ExchangeStateMachine machine = engine.machine();
+        feed.doWork(nowNs, markets, machine.lastSequence(), machine.time());
+    }
+
     private void step(final FeedReceiver receiver) {
-        feed.doWork(System.nanoTime(), markets, model.script().sequence(), model.time());
+        stepFeed(System.nanoTime());
         receiver.poll();
     }
 
@@ -348,23 +354,24 @@ class FeedTest implements JournalHandler {
     }
 
     private boolean isCaughtUp(final FeedReceiver receiver) {
-        for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+        for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
             final FeedReceiver.Book book = receiver.book(i);
-            if (book.sequence() != model.sequence(i) || book.tickerSequence() != model.sequence(i)) {
+            final long sequence = engine.book(i).sequence();
+            if (book.sequence() != sequence || book.tickerSequence() != sequence) {
                 return false;
             }
         }
-        return receiver.journalSequence() == model.script().sequence();
+        return receiver.journalSequence() == engine.machine().lastSequence();
     }
 
     private void assertSameMarkets(final FeedReceiver receiver) {
-        for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+        for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
             final FeedReceiver.Book book = receiver.book(i);
-            assertThat(book.bids()).containsExactlyEntriesOf(model.levels(i, Side.BUY));
-            assertThat(book.asks()).containsExactlyEntriesOf(model.levels(i, Side.SELL));
-            assertThat(book.status()).isEqualTo(model.status(i));
+            assertThat(book.bids()).containsExactlyEntriesOf(engine.book(i).bids());
+            assertThat(book.asks()).containsExactlyEntriesOf(engine.book(i).asks());
+            assertThat(book.status()).isEqualTo(engine.book(i).status());
             assertThat(book.window()).isEqualTo(markets.market(i).window().summary());
-            assertThat(book.window().tradeCount()).isEqualTo(model.trades(i).size());
+            assertThat(book.window().tradeCount()).isEqualTo(engine.trades(i).size());
         }
     }
 }

@@ -35,7 +35,7 @@ final class JournalOracle {
     private long lastSequence;
 
     JournalOracle(final List<TestJournal.Frame> frames) {
-        frames.forEach(this::apply);
+        frames.forEach(frame -> apply(new UnsafeBuffer(frame.bytes())));
     }
 
     long lastSequence() {
@@ -50,29 +50,26 @@ final class JournalOracle {
         return trades.getOrDefault(instrumentId, List.of());
     }
 
-    Map<Long, ModelExchange.Level> levels(final long instrumentId, final Side side) {
-        final Map<Long, ModelExchange.Level> levels =
+    Map<Long, Level> levels(final long instrumentId, final Side side) {
+        final Map<Long, Level> levels =
                 new TreeMap<>(side == Side.BUY ? Comparator.<Long>reverseOrder() : Comparator.<Long>naturalOrder());
         for (final Resting order : resting.values()) {
             if (order.instrumentId() == instrumentId && order.side() == side) {
-                levels.merge(
-                        order.price(),
-                        new ModelExchange.Level(order.leaves(), 1),
-                        (a, b) -> new ModelExchange.Level(a.quantity() + b.quantity(), a.orders() + b.orders()));
+                levels.merge(order.price(), new Level(order.leaves(), 1), Level::plus);
             }
         }
         return levels;
     }
 
-    private void apply(final TestJournal.Frame frame) {
-        final UnsafeBuffer buffer = new UnsafeBuffer(frame.bytes());
+    /** Replays the next frame. */
+    void apply(final DirectBuffer buffer) {
         final JournalFrameDecoder frameHeader =
                 new JournalFrameDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
         assertThat(events.wrap(frameHeader, buffer.capacity())).isNull();
         while (events.next()) {
             apply(events.header(), frameHeader.time(), events.buffer(), events.offset());
         }
-        lastSequence = frame.firstSequence() + frame.count() - 1;
+        lastSequence = frameHeader.firstSequence() + frameHeader.count() - 1;
     }
 
     private void apply(
@@ -112,7 +109,7 @@ final class JournalOracle {
                 }
             }
             default -> {
-                // Other events do not affect the books, and this test sends no amendments.
+                // Other events do not affect the trades. The tests that ask for books send no amendments.
             }
         }
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.market.PriceLevels;
-import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,17 +63,17 @@ class MarketsPropertyTest {
     void aggregatedBookEqualsTheOneComputedFromTheOrders() {
         Property.tries(60).check(seeds(), seed -> {
             final Random random = new Random(seed);
-            final ModelExchange model = new ModelExchange(new EventScript());
+            final EngineMarkets engine = new EngineMarkets();
             final Follower follower = new Follower();
-            model.genesis().forEach(frame -> frame.deliver(follower));
+            engine.genesis().forEach(frame -> frame.deliver(follower));
 
             for (int i = 0; i < COMMANDS; i++) {
-                model.randomCommand(random).forEach(frame -> frame.deliver(follower));
-                assertSameBooks(follower.markets, model);
+                engine.randomCommand(random).forEach(frame -> frame.deliver(follower));
+                assertSameBooks(follower.markets, engine);
             }
-            for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
-                assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
-                        .isEqualTo(model.trades(i));
+            for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
+                assertThat(follower.trades.getOrDefault(EngineMarkets.SYMBOLS[i - 1], List.of()))
+                        .isEqualTo(engine.trades(i));
             }
         });
     }
@@ -83,43 +82,43 @@ class MarketsPropertyTest {
     void booksFromAnImageAndTradesFromTheStartMatchTheModel() {
         Property.tries(40).check(seeds(), seed -> {
             final Random random = new Random(seed);
-            final ModelExchange model = new ModelExchange(new EventScript());
+            final EngineMarkets engine = new EngineMarkets();
             final Follower follower = new Follower();
-            final List<EventScript.Frame> journal = new ArrayList<>(model.genesis());
+            final List<JournalFrame> journal = new ArrayList<>(engine.genesis());
             final int imageAt = random.nextInt(COMMANDS);
             final ImageLoader loader = new ImageLoader(() -> new PublishedMarkets(follower));
             for (int i = 0; i < COMMANDS; i++) {
-                journal.addAll(model.randomCommand(random));
+                journal.addAll(engine.randomCommand(random));
                 if (i == imageAt) {
-                    model.image(loader);
+                    EngineMarkets.image(engine.machine(), loader);
                 }
             }
 
             follower.markets = loader.markets();
             journal.forEach(frame -> frame.deliver(follower));
 
-            assertSameBooks(follower.markets, model);
-            for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
-                assertThat(follower.trades.getOrDefault(ModelExchange.SYMBOLS[i - 1], List.of()))
-                        .isEqualTo(model.trades(i));
+            assertSameBooks(follower.markets, engine);
+            for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
+                assertThat(follower.trades.getOrDefault(EngineMarkets.SYMBOLS[i - 1], List.of()))
+                        .isEqualTo(engine.trades(i));
             }
         });
     }
 
-    private static void assertSameBooks(final PublishedMarkets markets, final ModelExchange model) {
-        for (int i = 1; i <= ModelExchange.SYMBOLS.length; i++) {
+    private static void assertSameBooks(final PublishedMarkets markets, final EngineMarkets engine) {
+        for (int i = 1; i <= EngineMarkets.SYMBOLS.length; i++) {
             final PublishedMarket market = markets.market(i);
-            assertThat(market.sequence()).isEqualTo(model.sequence(i));
-            assertThat(market.status()).isEqualTo(model.status(i));
-            assertThat(levels(market.bids())).containsExactlyEntriesOf(model.levels(i, Side.BUY));
-            assertThat(levels(market.asks())).containsExactlyEntriesOf(model.levels(i, Side.SELL));
+            assertThat(market.sequence()).isEqualTo(engine.book(i).sequence());
+            assertThat(market.status()).isEqualTo(engine.book(i).status());
+            assertThat(levels(market.bids())).containsExactlyEntriesOf(engine.book(i).bids());
+            assertThat(levels(market.asks())).containsExactlyEntriesOf(engine.book(i).asks());
         }
     }
 
-    static Map<Long, ModelExchange.Level> levels(final PriceLevels side) {
-        final Map<Long, ModelExchange.Level> levels = new LinkedHashMap<>();
+    static Map<Long, Level> levels(final PriceLevels side) {
+        final Map<Long, Level> levels = new LinkedHashMap<>();
         for (int depth = 0; depth < side.size(); depth++) {
-            levels.put(side.price(depth), new ModelExchange.Level(side.quantity(depth), side.orderCount(depth)));
+            levels.put(side.price(depth), new Level(side.quantity(depth), side.orderCount(depth)));
         }
         return levels;
     }
