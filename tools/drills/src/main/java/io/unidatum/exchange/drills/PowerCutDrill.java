@@ -1,6 +1,8 @@
 package io.unidatum.exchange.drills;
 
+import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.FixWitness;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +27,13 @@ final class PowerCutDrill {
         run.equipment().need(Equipment.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
             session.warmUp();
+            final RunningExchange exchange = targets.exchange();
+            final InetSocketAddress gateway =
+                    new InetSocketAddress(exchange.host(), exchange.ports().fix(0));
             final List<String> wrong = new ArrayList<>();
             long reports = 0;
             for (int cut = 0; cut < cuts; cut++) {
-                final FixWitness fix = new FixWitness(targets.exchange());
+                final FixWitness fix = new FixWitness(gateway);
                 session.awaitFullLoad();
                 session.quiet(Duration.ofMillis(1_000 + targets.random().nextInt(MAX_PAUSE_MS)));
                 session.inject(MachineFaults.powerCut(targets), OUTAGE);

@@ -1,10 +1,15 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Load;
-import io.unidatum.exchange.drills.load.FixLine;
+import io.unidatum.exchange.drills.fix.FixClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import quickfix.Message;
+import quickfix.field.ClOrdID;
+import quickfix.field.ExecType;
+import quickfix.field.Side;
 
 /**
  * Two FIX sessions that trade back and forth at one price, like the REST clients. Every second order trades, and
@@ -12,15 +17,23 @@ import java.util.concurrent.Executors;
  */
 final class FixPair extends Load.Line implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
-    private final FixLine one;
-    private final FixLine other;
+    private final long run = System.nanoTime();
+    private final FixClient one;
+    private final FixClient other;
     private int placed;
+    private String orderId = "";
+
+    /** The first message about the current order, or null until it arrives. */
+    private Message response;
 
     /** Logs two accounts on. */
     FixPair(final int port, final long firstAccount) throws IOException {
         super(1);
-        one = new FixLine("127.0.0.1", port, firstAccount);
-        other = new FixLine("127.0.0.1", port, firstAccount + 1);
+        final InetSocketAddress gateway = new InetSocketAddress("127.0.0.1", port);
+        one = FixClient.ofTestAccount(firstAccount, this::onMessage);
+        other = FixClient.ofTestAccount(firstAccount + 1, this::onMessage);
+        one.logOn(gateway);
+        other.logOn(gateway);
     }
 
     @Override
@@ -31,11 +44,21 @@ final class FixPair extends Load.Line implements AutoCloseable {
 
     private void place() {
         final int step = placed++ % 4;
-        final FixLine line = step == 0 || step == 3 ? one : other;
+        final FixClient client = step == 0 || step == 3 ? one : other;
+        orderId = run + "-" + placed;
+        response = null;
         try {
-            answered(line.place(step % 2 == 0 ? '2' : '1'));
+            client.send(FixClient.limitOrder(orderId, "DECUSD", step % 2 == 0 ? Side.SELL : Side.BUY, "1", "100"));
+            client.readUntil(() -> response != null);
+            answered(FixClient.field(response, ExecType.FIELD).equals(String.valueOf(ExecType.NEW)));
         } catch (final IOException ex) {
             failed();
+        }
+    }
+
+    private void onMessage(final Message message) {
+        if (response == null && FixClient.field(message, ClOrdID.FIELD).equals(orderId)) {
+            response = message;
         }
     }
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.drills.fix.FixClient;
 import io.unidatum.exchange.drills.judge.Verdict;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,18 +11,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import quickfix.ConfigError;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecType;
 import quickfix.field.MsgType;
-import quickfix.field.OrdType;
-import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.Price;
 import quickfix.field.Side;
-import quickfix.field.Symbol;
-import quickfix.field.TimeInForce;
 
 /**
  * Sends FIX orders that alternately trade and rest. A resting order is cancelled only once it is reported, and no order
@@ -30,20 +26,20 @@ import quickfix.field.TimeInForce;
 final class FixOrderActivity implements Activity {
     static final String NAME = "fix";
 
+    private static final String SYMBOL = Offer.SYMBOL.replace("/", "");
     private static final String RESTING_PRICE = "59000";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Expectations orders = new Expectations();
     private final List<String> reports = Collections.synchronizedList(new ArrayList<>());
     private final Customer buyer;
-    private final FixSession session;
+    private final FixClient session;
     private boolean shouldRest;
 
-    FixOrderActivity(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls)
-            throws ConfigError {
+    FixOrderActivity(final Customer buyer, final List<InetSocketAddress> addresses, final SSLContext tls) {
         this.buyer = buyer;
-        session = new FixSession(buyer.key(), this::onMessage);
-        session.start(addresses, tls);
+        session = FixClient.ofKey("PROBE", buyer.key(), this::onMessage);
+        session.keepConnected(addresses, tls);
     }
 
     int logons() {
@@ -54,13 +50,9 @@ final class FixOrderActivity implements Activity {
     public void perform(final String id) throws IOException {
         Await.until("the FIX session is logged on", TIMEOUT, session::isLoggedOn);
         shouldRest = !shouldRest;
-        final Message order = request(MsgType.ORDER_SINGLE, id);
-        order.setChar(OrdType.FIELD, OrdType.LIMIT);
-        order.setChar(TimeInForce.FIELD, TimeInForce.GOOD_TILL_CANCEL);
-        order.setString(OrderQty.FIELD, Offer.QUANTITY);
-        order.setString(Price.FIELD, shouldRest ? RESTING_PRICE : Offer.PRICE);
+        final String price = shouldRest ? RESTING_PRICE : Offer.PRICE;
         orders.onSent(id);
-        session.send(order);
+        session.send(FixClient.limitOrder(id, SYMBOL, Side.BUY, Offer.QUANTITY, price));
         Await.until("the order is reported", TIMEOUT, () -> orders.hasResponse(id));
         if (!orders.isAcknowledged(id)) {
             throw new IOException("the order was refused");
@@ -94,11 +86,11 @@ final class FixOrderActivity implements Activity {
 
     private void onMessage(final Message message) {
         final String id =
-                FixSession.field(message, message.isSetField(OrigClOrdID.FIELD) ? OrigClOrdID.FIELD : ClOrdID.FIELD);
+                FixClient.field(message, message.isSetField(OrigClOrdID.FIELD) ? OrigClOrdID.FIELD : ClOrdID.FIELD);
         if (!id.startsWith(NAME + "-") || !message.isSetField(ExecType.FIELD)) {
             return;
         }
-        final char type = FixSession.field(message, ExecType.FIELD).charAt(0);
+        final char type = FixClient.field(message, ExecType.FIELD).charAt(0);
         if (type == ExecType.REJECTED) {
             orders.onRefused(id);
             return;
@@ -108,8 +100,8 @@ final class FixOrderActivity implements Activity {
         if (type != ExecType.ORDER_STATUS) {
             reports.add(report(id, type));
         }
-        if (type == ExecType.NEW && FixSession.field(message, Price.FIELD).equals(RESTING_PRICE)) {
-            final Message cancel = request(MsgType.ORDER_CANCEL_REQUEST, "cancel-" + id);
+        if (type == ExecType.NEW && FixClient.field(message, Price.FIELD).equals(RESTING_PRICE)) {
+            final Message cancel = FixClient.request(MsgType.ORDER_CANCEL_REQUEST, "cancel-" + id, SYMBOL, Side.BUY);
             cancel.setString(OrigClOrdID.FIELD, id);
             session.send(cancel);
         }
@@ -117,14 +109,5 @@ final class FixOrderActivity implements Activity {
 
     private static String report(final String id, final char type) {
         return "the report of " + id + " with ExecType " + type;
-    }
-
-    private static Message request(final String type, final String id) {
-        final Message message = new Message();
-        message.getHeader().setString(MsgType.FIELD, type);
-        message.setString(ClOrdID.FIELD, id);
-        message.setString(Symbol.FIELD, Offer.SYMBOL.replace("/", ""));
-        message.setChar(Side.FIELD, Side.BUY);
-        return message;
     }
 }

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.drills.probe;
+package io.unidatum.exchange.drills.fix;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,10 +15,10 @@ import org.agrona.CloseHelper;
 import quickfix.Responder;
 
 /**
- * A TLS connection for a QuickFIX/J session. That library's own initiator uses only the first address of a name, and
+ * A connection for a QuickFIX/J session. That library's own initiator uses only the first address of a name, and
  * does not verify the name against the certificate.
  */
-final class ProbeFixConnection implements Responder, AutoCloseable {
+final class FixTransport implements Responder {
     private static final Pattern CHECKSUM = Pattern.compile("\\x0110=\\d{3}\\x01");
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int HANDSHAKE_TIMEOUT_MS = 3_000;
@@ -27,17 +27,35 @@ final class ProbeFixConnection implements Responder, AutoCloseable {
     private final Socket tcp = new Socket();
     private final byte[] buffer = new byte[8192];
     private final StringBuilder received = new StringBuilder();
-    private SSLSocket socket;
+    private Socket socket = tcp;
 
-    void connect(final InetSocketAddress address, final SSLContext tls) throws IOException {
+    private FixTransport() {}
+
+    /** Opens a connection, which is plaintext if {@code tls} is null. */
+    static FixTransport connect(final InetSocketAddress address, final SSLContext tls) throws IOException {
+        final FixTransport transport = new FixTransport();
+        try {
+            transport.open(address, tls);
+            return transport;
+        } catch (final IOException ex) {
+            transport.disconnect();
+            throw ex;
+        }
+    }
+
+    private void open(final InetSocketAddress address, final SSLContext tls) throws IOException {
         tcp.setTcpNoDelay(true);
         tcp.connect(address, CONNECT_TIMEOUT_MS);
-        socket = (SSLSocket) tls.getSocketFactory().createSocket(tcp, address.getHostString(), address.getPort(), true);
-        final SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
-        socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
-        socket.startHandshake();
+        if (tls != null) {
+            final SSLSocket secure = (SSLSocket)
+                    tls.getSocketFactory().createSocket(tcp, address.getHostString(), address.getPort(), true);
+            final SSLParameters parameters = secure.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secure.setSSLParameters(parameters);
+            secure.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
+            secure.startHandshake();
+            socket = secure;
+        }
         socket.setSoTimeout(POLL_TIMEOUT_MS);
     }
 
@@ -67,23 +85,18 @@ final class ProbeFixConnection implements Responder, AutoCloseable {
             socket.getOutputStream().write(message.getBytes(StandardCharsets.ISO_8859_1));
             return true;
         } catch (final IOException ex) {
-            close();
+            disconnect();
             return false;
         }
     }
 
     @Override
     public void disconnect() {
-        close();
+        CloseHelper.quietClose(tcp);
     }
 
     @Override
     public String getRemoteAddress() {
         return String.valueOf(tcp.getRemoteSocketAddress());
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.quietClose(tcp);
     }
 }
