@@ -91,6 +91,11 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
+      <artifactId>driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-harness</artifactId>
       <scope>test</scope>
     </dependency>

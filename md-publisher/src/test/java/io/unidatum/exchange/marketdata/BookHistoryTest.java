@@ -9,6 +9,7 @@ import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     private PublishedMarkets markets = new PublishedMarkets(this);
 
     @Test
+    @Slow
     void booksAreTheStateMachinesAfterEveryCommand() {
         Property.tries(30).check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();

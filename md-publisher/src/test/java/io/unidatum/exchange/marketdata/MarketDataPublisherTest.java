@@ -15,6 +15,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void continuesWithoutRedisAndRewritesEverythingAfterItsReturn() {
         trade(50);
         awaitPublished();
@@ -97,7 +99,7 @@ class MarketDataPublisherTest {
         await().atMost(DEADLINE)
                 .until(() -> "DOWN".equals(publisher.health().toMap().get("redis")));
         trade(50);
-        awaitFeed();
+        awaitFeed(oracle());
         assertThat(publisher.health().toMap())
                 .containsEntry("status", "DEGRADED")
                 .containsEntry("journal", "UP");
@@ -108,6 +110,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void sendsUpdatesToSubscribersOfRedis() {
         final List<String> channels = new ArrayList<>();
         final AtomicBoolean seen = new AtomicBoolean();
@@ -146,6 +149,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void catchesUpWithTradesThatHappenedWhileItWasAwayThoughTheImageIsNewer() throws IOException {
         trade(50);
         awaitPublished();
@@ -160,6 +164,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void readsTheJournalFromItsStartWhenRedisWasErasedOrBelongsToAnotherExchange() throws IOException {
         trade(50);
         cluster.takeSnapshot();
@@ -226,6 +231,8 @@ class MarketDataPublisherTest {
         ctx.statusPort = 0;
         ctx.redis = RedisAddress.of("127.0.0.1", redis.port());
         ctx.redisBookDepth = 1_000;
+        ctx.redisIntervalMs = 20;
+        ctx.tickerIntervalMs = 20;
         ctx.takeOverMs = 30_000;
         return MarketDataPublisher.launch(ctx);
     }
@@ -260,9 +267,8 @@ class MarketDataPublisherTest {
         return new JournalOracle(cluster.journal(0));
     }
 
-    private void awaitFeed() {
-        final JournalOracle oracle = oracle();
-        await().atMost(DEADLINE).pollInterval(Duration.ofMillis(2)).until(() -> {
+    private void awaitFeed(final JournalOracle oracle) {
+        await().atMost(DEADLINE).pollInterval(Duration.ofMillis(5)).until(() -> {
             receiver.poll();
             final FeedReceiver.Book book = receiver.book(DEC_USD);
             return receiver.journalSequence() == oracle.lastSequence()
@@ -275,8 +281,8 @@ class MarketDataPublisherTest {
     }
 
     private void awaitPublished() {
-        awaitFeed();
         final JournalOracle oracle = oracle();
+        awaitFeed(oracle);
         final String sequence = Long.toString(oracle.lastSequence());
         await().atMost(DEADLINE).until(() -> sequence.equals(redis.commands().hget("md:status", "sequence")));
         final List<LastTrade> listed = new ArrayList<>();

@@ -13,11 +13,14 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +30,23 @@ class RedisStoreTest implements PublishedMarketListener {
     private static final long TIME = 1_790_000_040_000_000_000L;
     private static final JournalPoint POINT = new JournalPoint(77, 4096, -5L);
 
-    private final RedisRig redis = new RedisRig(PASSWORD);
+    private static RedisRig redis;
+
     private final MarketDataContext context = context(PASSWORD);
     private final RedisImager imager = new RedisImager(2);
     private final PublishedMarkets markets = new PublishedMarkets(this);
     private final PublishedMarket market = markets.add(1, SYMBOL);
     private RedisStore store;
+
+    @BeforeAll
+    static void startRedis() {
+        redis = new RedisRig(PASSWORD);
+    }
+
+    @AfterAll
+    static void stopRedis() {
+        redis.close();
+    }
 
     @BeforeEach
     void connect() {
@@ -48,7 +62,8 @@ class RedisStoreTest implements PublishedMarketListener {
     @AfterEach
     void close() {
         store.close();
-        redis.close();
+        redis.commands().aclSetuser("default", AclSetuserArgs.Builder.allCommands());
+        redis.commands().flushall();
     }
 
     @Test
@@ -206,6 +221,7 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
+    @Slow
     void rewritesManyMarketsInSlicesAndKeepsThemRestorableMeanwhile() {
         for (int id = 2; id <= 20; id++) {
             final TradeWindow window = markets.add(id, "M" + id).window();

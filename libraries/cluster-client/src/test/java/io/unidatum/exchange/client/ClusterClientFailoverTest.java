@@ -85,6 +85,7 @@ class ClusterClientFailoverTest {
     }
 
     @Test
+    @Slow
     void shouldReportEachOutcomeOnceWhenTheLeaderDies() {
         tradeThrough(cluster::abort);
     }
@@ -171,6 +172,7 @@ class ClusterClientFailoverTest {
 
     /** A new leader does not know the principals of the sessions that it recovers from the log. */
     @Test
+    @Slow
     void shouldTakeASnapshotThatIsAskedForAfterAnElection() throws Exception {
         final ClusterClientContext ctx = new ClusterClientContext();
         ctx.members = cluster.members();

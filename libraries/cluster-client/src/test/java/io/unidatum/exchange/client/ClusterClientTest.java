@@ -19,6 +19,7 @@ import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,6 +144,7 @@ class ClusterClientTest {
     }
 
     @Test
+    @Slow
     void shouldIssueItsOwnQueriesWhenIdle() {
         try (ClusterClient client = client(cluster.gatewayKey())) {
             await().until(() -> client.status().connected());

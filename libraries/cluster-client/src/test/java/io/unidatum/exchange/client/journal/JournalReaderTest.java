@@ -20,7 +20,10 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class JournalReaderTest {
 
     private final List<TestMember> members = new ArrayList<>();
@@ -405,7 +408,7 @@ class JournalReaderTest {
     }
 
     private void stepUntil(final BooleanSupplier condition) {
-        await().pollInSameThread().pollInterval(Duration.ofNanos(100_000)).until(() -> {
+        await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
             for (int i = 0; i < 100 && reader.doWork() > 0; i++) {
                 Thread.onSpinWait();
             }

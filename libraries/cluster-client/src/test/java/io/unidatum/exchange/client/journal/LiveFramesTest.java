@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,14 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests the switch between live frames and replays with a real archive and a scripted leader. The handler fails on any
  * lost or repeated event.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class LiveFramesTest {
     private final List<MemberEndpoints> members = MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1));
     private final TestFrames frames = new TestFrames();
@@ -67,6 +71,7 @@ class LiveFramesTest {
     }
 
     @Test
+    @Slow
     void shouldReplayFramesThatALeaderRecordedButNeverSent() {
         recordOnly(3);
 
@@ -76,6 +81,7 @@ class LiveFramesTest {
     }
 
     @Test
+    @Slow
     void shouldCloseAGapThatIsTooLargeToKeepFramesFor() {
         while (frames.point().position() < 2 * LiveFeed.MAX_GAP) {
             recordOnly(TestFrames.MAX_EVENTS);

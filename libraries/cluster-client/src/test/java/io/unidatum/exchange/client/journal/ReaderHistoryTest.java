@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests a reader against three real nodes that lose part of their history and then produce no further events. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class ReaderHistoryTest {
     private final ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);
     private JournalReader reader;
@@ -49,7 +50,6 @@ class ReaderHistoryTest {
     }
 
     @Test
-    @Slow
     void shouldContinueThroughElectionsAndReplays() {
         cluster.bootstrap(1);
         read(JournalPoint.START);

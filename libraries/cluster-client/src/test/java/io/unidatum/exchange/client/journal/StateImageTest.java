@@ -119,6 +119,7 @@ class StateImageTest {
     }
 
     @Test
+    @Slow
     void shouldFindNothingWhereNoSnapshotWasTaken() throws IOException {
         member(0);
         final StateImageContext withOneDown = context();

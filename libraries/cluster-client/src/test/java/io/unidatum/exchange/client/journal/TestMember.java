@@ -18,10 +18,11 @@ import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -30,6 +31,9 @@ import org.agrona.concurrent.status.CountersReader;
  * failure.
  */
 final class TestMember implements AutoCloseable {
+    private static final long MIN_PARK_NS = 100_000;
+    private static final long MAX_PARK_NS = 2_000_000;
+
     private final MemberEndpoints endpoints;
     private final Path folder;
     private final MediaDriver driver;
@@ -196,15 +200,14 @@ final class TestMember implements AutoCloseable {
     }
 
     private void run() {
+        final IdleStrategy idle = new BackoffIdleStrategy(0, 0, MIN_PARK_NS, MAX_PARK_NS);
         while (!isEnded) {
             int work = 0;
             if (!isFrozen) {
                 work += driver.sharedAgentInvoker().invoke();
                 work += archive.invoker().invoke();
             }
-            if (work == 0) {
-                LockSupport.parkNanos(100_000);
-            }
+            idle.idle(work);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class HistoryCacheTest {
     }
 
     @Test
+    @Slow
     void shouldHoldNoMoreThanTheEngineWithoutABudget() {
         Property.tries(10).check(seeds(), seed -> {
             final ExchangeView view = new ExchangeView(0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.history.RandomHistory;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import org.junit.jupiter.api.Test;
 
@@ -16,11 +17,13 @@ class ViewOfEverythingTest {
     }
 
     @Test
+    @Slow
     void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion3() {
         Property.tries(5).check(seeds(), seed -> check(seed, 2));
     }
 
     @Test
+    @Slow
     void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion2() {
         Property.tries(5).check(seeds(), seed -> check(seed, 1));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.Metrics;
@@ -26,9 +27,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Grantor 0 is the witness, and 1 to 3 are the standbys. */
 @Timeout(30)
+@Execution(ExecutionMode.CONCURRENT)
 class SiteLeaseTest {
     private static final String SECRET = "the promotion secret";
     private static final Duration LENGTH = Duration.ofSeconds(3);
@@ -40,6 +44,7 @@ class SiteLeaseTest {
 
     private final JsonClient client = new JsonClient(Duration.ofSeconds(10));
     private final GrantorClient operator = new GrantorClient(client, SECRET);
+    private final int firstPort = FreePorts.contiguous(ALL.length);
     private final StatusServer[] servers = new StatusServer[ALL.length];
     private final LeaseGrantor[] grantors = new LeaseGrantor[ALL.length];
     private final List<SiteLease> leases = new ArrayList<>();
@@ -364,9 +369,8 @@ class SiteLeaseTest {
     /** Replaces each of the given grantors with a server on the same port that grants no leases. */
     private void silence(final int... some) throws IOException {
         for (final int grantor : some) {
-            final int port = servers[grantor] == null ? 0 : servers[grantor].port();
             CloseHelper.close(servers[grantor]);
-            servers[grantor] = StatusServer.launch("127.0.0.1", port, "grantor", () -> Diagnosis.UP);
+            servers[grantor] = StatusServer.launch("127.0.0.1", firstPort + grantor, "grantor", () -> Diagnosis.UP);
         }
     }
 

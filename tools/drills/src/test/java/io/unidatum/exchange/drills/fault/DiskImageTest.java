@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Slow
 class DiskImageTest {
     private static final int MEGABYTES = 64;
     private static final long MEGABYTE = 1 << 20;

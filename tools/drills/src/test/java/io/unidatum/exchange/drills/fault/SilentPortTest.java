@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.fault;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SilentPortTest {
     private static final int TIMEOUT_MS = 1_500;
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Needs(Tool.CC)
+@Slow
 class SlowDisksTest {
     private static final String NODE = "node-1";
     private static final int BYTES = 1_000;

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Needs(Tool.CC)
+@Slow
 class SteppedClocksTest {
     private static final String NODE = "node-1";
     private static final long TOLERANCE_S = 60;

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a simulated power cut really loses unflushed writes, since the drill depends on that. */
+@Slow
 class VolatileDiskTest {
     private static final int LENGTH = 256 * 1024;
     private static final int SECTOR = 512;

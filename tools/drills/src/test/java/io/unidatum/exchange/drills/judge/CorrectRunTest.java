@@ -5,6 +5,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.linearizability.AccountSearch;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class CorrectRunTest {
     }
 
     @Test
+    @Slow
     void shouldJudgeTwentyThousandOperationsWithinTheStepLimit() {
         check(new RandomRun(4711, 20, 20_000, 60));
     }
