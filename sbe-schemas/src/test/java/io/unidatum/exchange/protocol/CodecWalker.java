@@ -5,17 +5,29 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /**
  * Writes random values into every field of any generated encoder, and reads every field of any generated decoder, in
- * the same order, by reflection on the generated method names.
+ * the same order, by reflection on the generated method names. Not thread safe.
  */
 final class CodecWalker {
     private static final String OFFSET_SUFFIX = "EncodingOffset";
     private static final String COUNT_SUFFIX = "Count";
     private static final int GROUP_SIZE = 3;
+
+    /** Reflection copies a class's methods on each call, and throws for a missing one, so each answer is kept. */
+    private static final Map<Signature, Optional<Method>> METHODS = new HashMap<>();
+
+    private static final Map<Signature, Optional<Method>> SETTERS = new HashMap<>();
+    private static final Map<Class<?>, List<String>> FIELDS = new HashMap<>();
+    private static final Map<Class<?>, List<String>> GROUPS = new HashMap<>();
+
+    private record Signature(Class<?> type, String name, List<Class<?>> parameters) {}
 
     private CodecWalker() {}
 
@@ -133,6 +145,10 @@ final class CodecWalker {
     }
 
     private static List<String> fields(final Class<?> type) {
+        return FIELDS.computeIfAbsent(type, CodecWalker::findFields);
+    }
+
+    private static List<String> findFields(final Class<?> type) {
         final List<Method> offsets = new ArrayList<>();
         for (final Method method : type.getDeclaredMethods()) {
             if (method.getName().endsWith(OFFSET_SUFFIX) && Modifier.isStatic(method.getModifiers())) {
@@ -146,6 +162,10 @@ final class CodecWalker {
     }
 
     private static List<String> groups(final Class<?> type) {
+        return GROUPS.computeIfAbsent(type, CodecWalker::findGroups);
+    }
+
+    private static List<String> findGroups(final Class<?> type) {
         final List<String> names = new ArrayList<>();
         for (final Method method : type.getDeclaredMethods()) {
             final String name = method.getName();
@@ -177,23 +197,34 @@ final class CodecWalker {
     }
 
     private static Method setter(final Class<?> type, final String name) {
+        return SETTERS.computeIfAbsent(new Signature(type, name, List.of()), key -> findSetter(type, name))
+                .orElse(null);
+    }
+
+    private static Optional<Method> findSetter(final Class<?> type, final String name) {
         for (final Method method : type.getDeclaredMethods()) {
             if (method.getName().equals(name)
                     && method.getParameterCount() == 1
                     && (method.getParameterTypes()[0].isPrimitive() || method.getParameterTypes()[0].isEnum())) {
-                return method;
+                return Optional.of(method);
             }
         }
-        return null;
+        return Optional.empty();
     }
 
     private static Method method(final Class<?> type, final String name, final Class<?>... parameters) {
+        final Signature signature = new Signature(type, name, List.of(parameters));
+        return METHODS.computeIfAbsent(signature, key -> findMethod(type, name, parameters))
+                .orElse(null);
+    }
+
+    private static Optional<Method> findMethod(final Class<?> type, final String name, final Class<?>... parameters) {
         try {
             final Method method = type.getMethod(name, parameters);
             method.setAccessible(true);
-            return method;
+            return Optional.of(method);
         } catch (final NoSuchMethodException e) {
-            return null;
+            return Optional.empty();
         }
     }
 
