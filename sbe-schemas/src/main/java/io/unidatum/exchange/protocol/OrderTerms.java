@@ -101,4 +101,14 @@ public final class OrderTerms {
     public static boolean isExpiryValid(final TimeInForce timeInForce, final long expireTime, final long now) {
         return OrderTermRules.isExpiryValid(timeInForce, expireTime, now);
     }
+
+    /**
+     * The former name of {@link #isImmediate}.
+     *
+     * @deprecated Use {@link OrderTermRules#isImmediate}. Kept for programs compiled against earlier releases.
+     */
+    @Deprecated
+    public static boolean isAtOnce(final TimeInForce timeInForce) {
+        return isImmediate(timeInForce);
+    }
 }
