@@ -110,6 +110,22 @@
       </modules>
     </profile>
     <profile>
+      <!-- The tools of .ci/public-api, which passes the versions of SBE and Agrona that the release was built with. -->
+      <id>public-api</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <version>${japicmp.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>uk.co.real-logic</groupId>
+          <artifactId>sbe-tool</artifactId>
+          <version>${sbe.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The manuals of 0.2.0 and 0.3.0 tell users to install a library from source and then depend on that version. For
            their builds to keep working, 'install' also redirects those versions to this one in the local repository. -->
       <id>relocation</id>
@@ -260,6 +276,7 @@
     <checkstyle.version>11.1.0</checkstyle.version>
     <spotless.version>3.5.1</spotless.version>
     <palantir-java-format.version>2.83.0</palantir-java-format.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <shellcheck.plugin.version>0.5.1</shellcheck.plugin.version>
 
     <!-- Aeron and Agrona reach into these JDK packages; every JVM of the exchange gets the same list. -->
