@@ -11,7 +11,8 @@ import java.util.Map;
 
 /** Runs short forms of the drills that a release must pass, one after the other, and prints one table. */
 final class ReleaseDrill {
-    private static final String LAST_RELEASE = "14404fd9";
+    /** The commit of the last release. The script {@code .ci/public-api} reads it from this line. */
+    private static final String LAST_RELEASE = "5ce367a89";
 
     static final List<String> SETTINGS = List.of(
             "PARTS   drills to run, separated by commas; default: all",
