@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -41,11 +42,17 @@ final class PageFiles {
     private static final String THEME = "theme.css";
     private static final String ICON = "icon.svg";
 
+    /** Bundling and compressing are much of a gateway's start-up, and a process can start many gateways. */
+    private static final Map<Look, PageFiles> BUILT = new ConcurrentHashMap<>();
+
     private final Brand brand;
     private final Texts texts = Texts.of(resource(Texts.FILE));
     private final Map<String, PageFile> files = new TreeMap<>();
     private final Map<String, Map<String, PageFile>> pages = new HashMap<>();
     private final String version;
+
+    /** Everything that the files take from a brand without a logo. The links are text, because their order counts. */
+    private record Look(Brand.Name name, String links, String style) {}
 
     PageFiles(final Brand brand) {
         this.brand = brand;
@@ -65,6 +72,15 @@ final class PageFiles {
         files.values().forEach(file -> hash.update(file.plain()));
         version = HexFormat.of().formatHex(hash.digest(), 0, VERSION_BYTES);
         PAGES.forEach(page -> pages.put(page, translations(page)));
+    }
+
+    /** Returns the files of a brand. They are built only once, unless the brand has a logo, whose file may change. */
+    static PageFiles of(final Brand brand) {
+        if (brand.logoFile != null) {
+            return new PageFiles(brand);
+        }
+        return BUILT.computeIfAbsent(
+                new Look(brand.name, String.valueOf(brand.links), brand.style()), look -> new PageFiles(brand));
     }
 
     String version() {

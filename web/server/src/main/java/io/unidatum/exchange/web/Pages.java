@@ -28,7 +28,7 @@ public final class Pages {
     }
 
     public Pages(final Brand brand) {
-        files = new PageFiles(brand);
+        files = PageFiles.of(brand);
     }
 
     /**

@@ -116,6 +116,21 @@ class PageFilesTest {
     }
 
     @Test
+    void shouldShareFilesOnlyBetweenEqualBrands() {
+        final Brand named = new Brand();
+        named.name = Brand.Name.of("Kauri");
+        final Brand coloured = new Brand();
+        coloured.up = Colour.of("FFD700");
+        final Brand linked = new Brand();
+        linked.links = Brand.Links.of("Help=mailto:help@example.com");
+
+        assertThat(PageFiles.of(new Brand())).isSameAs(PageFiles.of(new Brand()));
+        assertThat(List.of(new Brand(), named, coloured, linked))
+                .extracting(brand -> PageFiles.of(brand).version())
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void shouldRefuseABrandThatCannotBeShown() {
         final Brand brand = new Brand();
         brand.logoFile = Path.of("missing.png");
