@@ -72,6 +72,9 @@ public final class AccountsContext extends ComponentContext {
     /** Argon2 memory cost in KiB. It must stay the same for a given database; tests use a lower value. */
     public int passwordMemoryKb = Passwords.MEMORY_KB;
 
+    /** How often to check the database for e-mail to send and requests to execute. Tests use a lower value. */
+    public Duration pollInterval = Duration.ofSeconds(1);
+
     void conclude() {
         checkSettings();
         Checks.check(key != null, "key: the Ed25519 key of the role accounts is needed");

@@ -22,7 +22,6 @@ final class MailQueue implements AutoCloseable {
     private static final int THREADS = 2;
 
     private static final int CAPACITY = 10_000;
-    private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
     private static final long MAX_BACKOFF_MS = TimeUnit.SECONDS.toMillis(2);
     private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(30);
     private static final int MAX_DOUBLINGS = 6;
@@ -101,14 +100,15 @@ final class MailQueue implements AutoCloseable {
 
     /** Sends queued messages until shutdown. The loop must survive any failure, or mail delivery would stop. */
     private void run() {
-        long pauseMs = POLL_MS;
+        final long pollMs = context.pollInterval.toMillis();
+        long pauseMs = pollMs;
         try {
             while (!senders.isShutdown()) {
                 try {
                     if (!database.run(this::sendNext)) {
-                        Thread.sleep(POLL_MS);
+                        Thread.sleep(pollMs);
                     }
-                    pauseMs = POLL_MS;
+                    pauseMs = pollMs;
                 } catch (final RuntimeException | Error ex) {
                     // A refusal means that PostgreSQL is unavailable, which has already been logged.
                     if (!(ex instanceof RequestRefusal)) {

@@ -42,7 +42,8 @@ public final class Passwords {
         this(MEMORY_KB);
     }
 
-    Passwords(final int memoryKb) {
+    /** Creates a hasher with a memory cost in KiB. Tests use a low one. */
+    public Passwords(final int memoryKb) {
         this.memoryKb = memoryKb;
         dummyHash = hash("a password that nobody has");
     }

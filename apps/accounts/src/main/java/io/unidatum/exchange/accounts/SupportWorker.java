@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SupportWorker implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SupportWorker.class);
-    private static final long POLL_S = 1;
     private static final int MAX_EMAIL_CHANGES = 5;
     private static final Duration LIMIT_WINDOW = Duration.ofDays(1);
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(10);
@@ -107,7 +106,8 @@ final class SupportWorker implements AutoCloseable {
                 // Continue with the next item.
             }
         };
-        worker.scheduleWithFixedDelay(() -> quietly(all), POLL_S, POLL_S, TimeUnit.SECONDS);
+        final long pollMs = context.pollInterval.toMillis();
+        worker.scheduleWithFixedDelay(() -> quietly(all), pollMs, pollMs, TimeUnit.MILLISECONDS);
     }
 
     /** Erases the owners of closed accounts again every ten minutes. A failure is retried on the next poll. */

@@ -3,14 +3,12 @@ package io.unidatum.exchange.apitests.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.testing.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the trading page on phones, for screen readers and in other languages. */
 abstract class PageAccessibilityCases extends PageCases {
     @Test
-    @Slow
     void shouldFitAPhone() {
         tradeBitcoin(1004, 60_000);
         browser.size(390, 800).open(url("?account=1004&market=BTC-USD"));
@@ -36,7 +34,6 @@ abstract class PageAccessibilityCases extends PageCases {
     }
 
     @Test
-    @Slow
     void shouldBeAccessibleInBothThemes() {
         tradeBitcoin(1004, 60_000);
         bitcoin(new RestClient(PORT).as(1004), "buy", 50_000);

@@ -22,7 +22,7 @@ abstract class PageCases {
     static Exchange exchange;
 
     static void launch(final int members) {
-        browser = Browser.launch();
+        browser = Browser.borrow();
         exchange = Exchange.launch(members);
         exchange.gateway(ctx -> ctx.restPort = PORT);
     }

@@ -17,6 +17,7 @@ import org.openqa.selenium.Keys;
 abstract class PageOrderCases extends PageCases {
     private static final String SUBMIT = "order-ticket form .submit:enabled";
 
+    /** This is the only browser test of the first tier. */
     @Test
     @Order(1)
     void shouldLetTwoNewUsersTrade() {
@@ -94,6 +95,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(3)
+    @Slow
     void shouldPlaceAndCancelByKeyboardAlone() {
         browser.open(url("?account=1003&market=ETH-USD"));
         browser.awaitText(".state", "Live");
@@ -120,6 +122,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(4)
+    @Slow
     void shouldRenderUserInputAsText() {
         browser.open(url("?account=1005&market=DEC-USD"));
         browser.awaitText(".state", "Live");
@@ -132,6 +135,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(5)
+    @Slow
     void shouldAskBeforeAnExpensiveMistake() {
         final RestClient maker = new RestClient(PORT).as(1010);
         placed(maker, "buy", "limit", "2", "\"price\":2000");
@@ -157,6 +161,7 @@ abstract class PageOrderCases extends PageCases {
     /** Users must be notified of events that they did not cause, or that occurred while the page was closed. */
     @Test
     @Order(6)
+    @Slow
     void shouldNotifyOfOrderEventsFromAnySource() {
         final RestClient owner = new RestClient(PORT).as(1002);
         final RestClient maker = new RestClient(PORT).as(1010);
@@ -187,6 +192,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(7)
+    @Slow
     void shouldAttachExitsAndRefuseAReachedTriggerWithoutAQuestion() {
         tradeBitcoin(1005, 60_000);
         browser.open(url("?account=1005&market=BTC-USD"));
@@ -219,6 +225,7 @@ abstract class PageOrderCases extends PageCases {
 
     @Test
     @Order(8)
+    @Slow
     void shouldCalculateInTheFormAndBookAndRaiseAPriceAlert() {
         tradeBitcoin(1008, 60_000);
         final RestClient maker = new RestClient(PORT).as(1006);

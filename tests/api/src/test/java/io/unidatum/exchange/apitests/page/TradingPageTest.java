@@ -1,6 +1,7 @@
 package io.unidatum.exchange.apitests.page;
 
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,26 +28,34 @@ class TradingPageTest {
     class Orders extends PageOrderCases {}
 
     @Nested
+    @Slow
     class Exits extends PageExitCases {}
 
     @Nested
+    @Slow
     class History extends PageHistoryCases {}
 
     @Nested
+    @Slow
     class Slips extends PageSlipCases {}
 
     @Nested
+    @Slow
     class Screens extends PageScreenCases {}
 
     @Nested
+    @Slow
     class Accessibility extends PageAccessibilityCases {}
 
     @Nested
+    @Slow
     class Modules extends PageModuleCases {}
 
     @Nested
+    @Slow
     class Chart extends PageChartCases {}
 
     @Nested
+    @Slow
     class Operation extends PageOperationCases {}
 }

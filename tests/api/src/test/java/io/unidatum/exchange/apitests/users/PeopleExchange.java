@@ -77,10 +77,10 @@ abstract class PeopleExchange {
         execute("DELETE FROM people.support_request WHERE ended_at IS NULL");
     }
 
-    /** Starts the browser on first use, so that tests that do not need one can run without it. */
+    /** Borrows the browser on first use, so that tests that do not need one can run without it. */
     static Browser browser() {
         if (browser == null) {
-            browser = Browser.launch();
+            browser = Browser.borrow();
         }
         return browser;
     }
@@ -98,6 +98,9 @@ abstract class PeopleExchange {
             ctx.addressWait = Duration.ofHours(2);
             ctx.publicUrl = URI.create("http://localhost:" + PORT);
             ctx.mailServer = new Secret(mailServer);
+            if (!mailServer.equals(AccountsContext.SHOW)) {
+                ctx.pollInterval = Duration.ofMillis(100);
+            }
         });
         await().until(() -> new RestClient(service.port()).get("/health").text("status"), "UP"::equals);
         return service;

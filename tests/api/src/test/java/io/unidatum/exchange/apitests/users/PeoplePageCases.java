@@ -21,9 +21,13 @@ abstract class PeoplePageCases extends PeopleExchange {
             fetch('/api/v1/people/session', { method: 'DELETE',
               headers: { 'X-Session-Account': document.querySelector('account-menu').session.person } });
             """;
-    /** Simulates lagging gateways behind a load balancer: REST and the stream each reject a new session once. */
+    /**
+     * Simulates lagging gateways behind a load balancer: REST and the stream each reject a new session once. The page's
+     * pause of two seconds before it tries again is shortened.
+     */
     private static final String LATE_GATEWAYS = """
-            const [ask, send] = [fetch, WebSocket.prototype.send];
+            const [ask, send, later] = [fetch, WebSocket.prototype.send, setTimeout];
+            window.setTimeout = (task, ms) => later(task, ms === 2000 ? 200 : ms);
             window.refusals = [];
             const refuses = (door) => !refusals.includes(door) && refusals.push(door);
             window.fetch = (url, request) => ask(url, String(url).endsWith('/session/signature') && refuses('REST')

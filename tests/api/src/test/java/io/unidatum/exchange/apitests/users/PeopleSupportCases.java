@@ -13,6 +13,7 @@ import io.unidatum.exchange.fixtures.cluster.CutLine;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -170,6 +171,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldKeepExistingSessionsWorkingWithoutPostgres() throws IOException {
         final Person dan = signUp("dan@example.com");
         try (CutLine line = CutLine.toDatabase(books.postgresUrl());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +36,7 @@ class PeopleTest {
     }
 
     @Nested
+    @Slow
     class Page extends PeoplePageCases {}
 
     @Nested
@@ -53,15 +55,18 @@ class PeopleTest {
     class Firms extends PeopleFirmCases {}
 
     @Nested
+    @Slow
     class FirmPage extends PeopleFirmPageCases {}
 
     @Nested
     class Withdrawals extends PeopleWithdrawalCases {}
 
     @Nested
+    @Slow
     class SecurityPages extends PeopleSecurityPageCases {}
 
     @Nested
+    @Slow
     class PublicPages extends PeoplePublicPageCases {}
 
     @Nested
