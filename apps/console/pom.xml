@@ -65,6 +65,11 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
+      <artifactId>driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-exchange</artifactId>
       <scope>test</scope>
     </dependency>

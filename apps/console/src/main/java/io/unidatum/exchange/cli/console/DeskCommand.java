@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.serving.Serving;
@@ -109,7 +110,8 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
                     new OperatorConsole.Address(desk.host, desk.port, files, branding),
                     new OperatorConsole.Exchange(
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
-                    new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts));
+                    new OperatorConsole.Rules(desk.limits(), gateway.ctx.testAccounts),
+                    new Passwords());
             if (gateway.ctx.testAccounts) {
                 // Anyone can already use the test accounts of this exchange, so it is safe to print an invitation.
                 print("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));

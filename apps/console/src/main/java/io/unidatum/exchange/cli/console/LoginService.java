@@ -17,17 +17,22 @@ final class LoginService {
     /** Attempts are counted in hash buckets, which bounds memory use and does not reveal which names exist. */
     private static final int BUCKETS = 4_096;
 
-    private final Passwords passwords = new Passwords();
     private final Map<Integer, Attempts> attempts = new HashMap<>();
     private final Map<String, Long> lastSteps = new HashMap<>();
     private final PeopleFile people;
+    private final Passwords passwords;
     private final Ed25519Key key;
     private final boolean isDevelopment;
     private final InstantSource clock;
 
     LoginService(
-            final PeopleFile people, final Ed25519Key key, final boolean isDevelopment, final InstantSource clock) {
+            final PeopleFile people,
+            final Passwords passwords,
+            final Ed25519Key key,
+            final boolean isDevelopment,
+            final InstantSource clock) {
         this.people = people;
+        this.passwords = passwords;
         this.key = key;
         this.isDevelopment = isDevelopment;
         this.clock = clock;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
@@ -21,7 +22,12 @@ final class OperatorConsole implements AutoCloseable {
     private final ConsoleServer server;
 
     /** Starts to serve the page. The cluster need not be reachable yet. */
-    OperatorConsole(final Path folder, final Address address, final Exchange exchange, final Rules rules) {
+    OperatorConsole(
+            final Path folder,
+            final Address address,
+            final Exchange exchange,
+            final Rules rules,
+            final Passwords passwords) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
         final PeopleFile file = new PeopleFile(folder.resolve("people.json"));
@@ -30,7 +36,7 @@ final class OperatorConsole implements AutoCloseable {
         try {
             final PeopleService people = new PeopleService(
                     file,
-                    new LoginService(file, exchange.key, rules.isDevelopment, clock),
+                    new LoginService(file, passwords, exchange.key, rules.isDevelopment, clock),
                     new LoginSessions(clock),
                     audit,
                     clock);

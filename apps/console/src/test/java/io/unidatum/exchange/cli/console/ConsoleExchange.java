@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -90,11 +91,16 @@ final class ConsoleExchange implements AutoCloseable {
                         "127.0.0.1",
                         MonitoredProcess.nodes(cluster.members()),
                         "http://127.0.0.1:" + prometheus.getAddress().getPort()),
-                new OperatorConsole.Rules(Map.of("USD", 100 * ONE), false));
+                new OperatorConsole.Rules(Map.of("USD", 100 * ONE), false),
+                new Passwords(64));
+    }
+
+    int port() {
+        return desk.port();
     }
 
     String url(final String path) {
-        return "http://127.0.0.1:" + desk.port() + "/" + path;
+        return "http://127.0.0.1:" + port() + "/" + path;
     }
 
     String invite(final String name, final Role... roles) {

@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,7 +82,6 @@ abstract class ConsoleOverviewCases extends ConsoleCases {
     }
 
     @Test
-    @Slow
     void shouldBeAccessibleInEveryViewAndFitAPhone() {
         final Map<String, String> views = Map.of(
                 "overview", "node-0 leads",

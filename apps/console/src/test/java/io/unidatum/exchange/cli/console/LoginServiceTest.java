@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,7 @@ class LoginServiceTest {
     }
 
     private LoginService logins(final boolean isDevelopment) {
-        return new LoginService(new PeopleFile(folder.resolve("people.json")), key, isDevelopment, () -> now);
+        return new LoginService(
+                new PeopleFile(folder.resolve("people.json")), new Passwords(64), key, isDevelopment, () -> now);
     }
 }

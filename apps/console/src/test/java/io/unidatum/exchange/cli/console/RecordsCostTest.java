@@ -6,6 +6,7 @@ import io.unidatum.exchange.fixtures.postgres.BusyLedger;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the queries for a very active customer read only a small part of the history. */
+@Slow
 class RecordsCostTest {
     @ParameterizedTest
     @CsvSource({

@@ -1,0 +1,143 @@
+package io.unidatum.exchange.cli.console;
+
+import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
+import static io.unidatum.exchange.fixtures.cluster.TestCommands.limitOrder;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.driver.RestDriver;
+import io.unidatum.exchange.driver.RestRequest;
+import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.sbe.common.Side;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the API behind the operators' page against a real exchange. {@link ConsolePageTest} uses it in a browser. */
+class ConsoleApiTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static ConsoleExchange exchange;
+    private static RestDriver rest;
+
+    @BeforeAll
+    static void start(@TempDir final Path folder) throws IOException {
+        exchange = new ConsoleExchange(folder, 3);
+        rest = new RestDriver(RestDriver.newHttp1Client(TIMEOUT), "127.0.0.1", exchange.port(), TIMEOUT);
+    }
+
+    @AfterAll
+    static void stop() {
+        exchange.close();
+    }
+
+    @Test
+    void shouldShowTheNodeAndItsAlertsOnlyDuringASession() throws Exception {
+        exchange.fire(Map.of("NodeDown", "Node 2 is away"));
+        final Operator ivy = Operator.enrol("ivy");
+
+        await().untilAsserted(() -> assertThat(ivy.get("overview").toString()).contains("node-0", "Node 2 is away"));
+        ivy.post("session/end", "{}");
+        assertThat(ivy.send("GET", "overview", null).errorCode()).isEqualTo("LOG_IN");
+    }
+
+    @Test
+    void shouldHaltAMarketOnlyWithTheRoleAndRecordTheReason() throws Exception {
+        final String halt = """
+                {"action": "halt", "values": {"SYMBOL": "ETH/USD"}, "reason": "news"}""";
+        final Operator max = Operator.enrol("max", Role.MARKETS);
+
+        assertThat(Operator.enrol("lou").post("actions/perform", halt).errorCode())
+                .isEqualTo("ROLE_NEEDED");
+        assertThat(max.post("actions/perform", halt).text("result")).startsWith("ETH/USD is halted");
+
+        assertThat(max.get("markets").get("markets"))
+                .filteredOn(market -> market.path("status").asText().equals("halted"))
+                .extracting(market -> market.path("symbol").asText())
+                .containsExactly("ETH/USD");
+        assertThat(max.get("audit").toString()).contains("exchange admin halt '--reason=max: news' -- ETH/USD");
+    }
+
+    @Test
+    void shouldMoveALargeAmountOnlyWhenASecondOperatorApproves() throws Exception {
+        final Operator ana = Operator.enrol("ana", Role.TREASURY);
+        final RestResponse asked = ana.post("actions/perform", """
+                {"action": "adjust", "values": {"ACCOUNT": "1003", "ASSET": "USD", "AMOUNT": "-500"},
+                 "reason": "booked twice"}""");
+        final String request = "{\"id\": " + asked.text("waiting") + "}";
+
+        assertThat(ana.post("actions/approve", request).errorCode()).isEqualTo("SECOND_PERSON");
+        assertThat(dollarsOf(ana.get("account?account=1003"))).isEqualTo("1000000");
+
+        assertThat(Operator.enrol("ben", Role.TREASURY)
+                        .post("actions/approve", request)
+                        .text("result"))
+                .contains("is adjusted by -500 USD");
+        assertThat(dollarsOf(ana.get("account?account=1003"))).isEqualTo("999500");
+    }
+
+    @Test
+    void shouldFindACustomerByEmailAndListTheirFills() throws Exception {
+        exchange.trade(
+                List.of(limitOrder(1001, 1, Side.SELL, 100 * ONE, ONE), limitOrder(1002, 1, Side.BUY, 100 * ONE, ONE)));
+        exchange.execute("""
+                INSERT INTO people.person (email, email_key, account)
+                VALUES ('zoe@example.org', 'zoe@example.org', 1001)""");
+        final Operator sue = Operator.enrol("sue", Role.SUPPORT);
+
+        assertThat(sue.get("search?find=zoe").at("/hits/0/account").asText()).isEqualTo("1001");
+        assertThat(sue.get("account/lists?account=1001&lists=fills").get("fills"))
+                .hasSize(1);
+    }
+
+    private static String dollarsOf(final JsonNode account) {
+        return account.get("balances")
+                .valueStream()
+                .filter(balance -> balance.path("asset").asText().equals("USD"))
+                .findFirst()
+                .orElseThrow()
+                .path("available")
+                .asText();
+    }
+
+    /** A logged-in operator's session cookie. */
+    private record Operator(String cookie) {
+        static Operator enrol(final String name, final Role... roles) throws IOException, InterruptedException {
+            final String token = exchange.invite(name, roles);
+            final String body = "{\"token\": \"%s\", \"password\": \"correct horse battery\", \"code\": \"%s\"}"
+                    .formatted(token, OneTimeCodes.codeAt(exchange.secretOf(token), Instant.now()));
+            final HttpResponse<String> response = rest.callRaw(request("POST", "invitation/accept", body));
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            return new Operator(
+                    response.headers().firstValue("Set-Cookie").orElseThrow().replaceAll(";.*", ""));
+        }
+
+        JsonNode get(final String path) {
+            final RestResponse response = send("GET", path, null);
+            assertThat(response.status()).as(response.body().toString()).isEqualTo(200);
+            return response.body();
+        }
+
+        RestResponse post(final String path, final String body) {
+            return send("POST", path, body);
+        }
+
+        RestResponse send(final String method, final String path, final String body) {
+            return rest.call(request(method, path, body).with("Cookie", cookie));
+        }
+
+        private static RestRequest request(final String method, final String path, final String body) {
+            return RestRequest.of(method, "/api/" + path, body).with("X-Desk", "1");
+        }
+    }
+}
