@@ -171,7 +171,7 @@ class NetworksOverRestTest {
     @Slow
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldLetThePageChooseANetwork() {
-        try (Browser browser = Browser.launch()) {
+        try (Browser browser = Browser.borrow()) {
             browser.size(1440, 900).open("http://localhost:" + gateway.restPort() + "/?account=1006");
             browser.awaitText(".state", "Live");
             browser.click("#tab-funds");

@@ -69,7 +69,7 @@ class DocsTest {
     @Slow
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
     void shouldFindPagesBySearchAndAnchor() {
-        try (Browser browser = Browser.launch()) {
+        try (Browser browser = Browser.borrow()) {
             browser.size(1280, 900).open("http://127.0.0.1:" + gateway.restPort() + "/docs");
             browser.awaitText("h1", "The exchange's manual");
             assertThat(browser.run("return document.querySelector('.home img').naturalWidth > 0"))
