@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.KeyOrigin;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests Bitcoin payments with a fake node that refuses transactions and prunes its blocks. */
+@Slow
 class BitcoinPayoutTest extends NetworkHarness {
     private static final String FIRST = TestNetwork.bitcoinAddress(2);
     private static final String SECOND = TestNetwork.bitcoinAddress(4);

@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -71,6 +72,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldShowAPendingDepositUntilItIsReplaced() throws Exception {
         btcd.pay(address(ALICE), 3 * ONE);
         runUntil(DEPOSITS, "waiting");
@@ -82,6 +84,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditARewardAfterAHundredBlocks() throws Exception {
         exchange.createAccount(Btcd.MINER_ACCOUNT);
         address(Btcd.MINER_ACCOUNT);
@@ -119,6 +122,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldNotLockTheLargestCoinForATinyWithdrawal() throws Exception {
         addCoin(ONE / 100);
         withdraw(BTC, ONE / 1_000, OUTSIDE);
@@ -130,6 +134,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldPayPastADoubtfulCoinAndAWithdrawalAboveTheLimit() throws Exception {
         addCoin(3 * ONE);
         execute("UPDATE network_coins SET units = units + 1 WHERE units = " + 3 * ONE);
@@ -141,6 +146,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldOfferThePoolsMinimumWithoutAnEstimate() throws Exception {
         btcd.imitateFullPool(20, true);
         final long id = withdraw(BTC, ONE, OUTSIDE);
@@ -151,6 +157,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldRepriceARejectedPaymentAndShowItAsSentOnlyThen() throws Exception {
         final PayoutViews views = new PayoutViews(dataSource, ALICE);
         btcd.imitateFullPool(20, false);
@@ -169,6 +176,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldPayOnceThoughTheRecordsAreLost() throws Exception {
         backUp();
         withdraw(BTC, ONE, OUTSIDE);
@@ -182,6 +190,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldRaiseTheFeeOfAStuckPaymentAndOmitManuallyEndedWithdrawals() throws Exception {
         withdraw(BTC, ONE, OUTSIDE);
         final long ended = withdraw(BTC, 2 * ONE, TAPROOT);
@@ -195,6 +204,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldPauseOnlyOnceCoinsHaveLeftWithoutAWithdrawal() throws Exception {
         final GuardedRuns runs = new GuardedRuns(dataSource, false);
         execute("INSERT INTO balances VALUES (%d, %d, %d, 0, 1)".formatted(ALICE, BTC, 20 * ONE));
@@ -221,6 +231,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldNotPayWithACoinThatOnlyPostgresHas() throws Exception {
         execute("UPDATE network_coins SET units = units + 1");
         withdraw(BTC, ONE, OUTSIDE);
@@ -235,6 +246,7 @@ class BitcoinTest extends NetworkHarness {
     }
 
     @Test
+    @Slow
     void shouldMoveTheExcessToColdStorageAndOfferItsReturnAsAPsbt() throws Exception {
         btcd.pay(address(ALICE), 40 * ONE);
         btcd.mine(6);
@@ -254,6 +266,7 @@ class BitcoinTest extends NetworkHarness {
     /** Needs a real btcd, because the calls depend on timing and cannot be replayed from a recording. */
     @Test
     @EnabledIfEnvironmentVariable(named = "BTCD", matches = ".+")
+    @Slow
     void shouldCreditAndPayOnceWhateverHappens() throws Exception {
         settings = TestNetwork.bitcoin(btcd.url(), "\"confirmations\": 5, \"replace_after_s\": 1,");
         backUp();

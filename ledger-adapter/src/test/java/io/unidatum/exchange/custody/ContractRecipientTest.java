@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a contract that pays or is paid by the hot wallets cannot stall processing or corrupt the records. */
+@Slow
 class ContractRecipientTest extends PayingHarness {
     private static final String EMITS_8_KB = "0x6120005fa0";
     private static final String FAILS_IF_THE_CALL_DID = "5860060157fe5b";

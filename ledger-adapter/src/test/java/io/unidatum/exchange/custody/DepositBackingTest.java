@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No address is credited with more than its balance has gained, whatever a tracer reports. */
+@Slow
 class DepositBackingTest extends PayingHarness {
     private static final String SWEPT = "SELECT count(*) FROM network_deposits WHERE swept_height > 0";
     private static final String ONE_OF_TWO = "pending 2: held because only 1 ETH of it has arrived";

@@ -6,6 +6,7 @@ import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a transaction that the nodes report inconsistently is set aside without blocking the others. */
+@Slow
 class DoubtfulTransactionTest extends EthereumHarness {
     private static final String SET_ASIDE =
             "SELECT coalesce(string_agg(array_to_string(transaction_ids, ' '), ' '), '') FROM network_doubts";

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.network.NetworkAsset;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
 /** The token lets a frozen address receive, as USDT does. Bob's deposits normally go to the first wallet. */
+@Slow
 class FrozenWalletTest extends SolvencyHarness {
     private static final String SWEPT = "SELECT count(swept_height) FROM network_deposits";
 

@@ -12,6 +12,7 @@ import io.unidatum.exchange.ledger.held.HeldItems;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.util.HexFormat;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests deposits of non-standard tokens, and nodes that lack traces or old state. The exchange has no hot wallets. */
+@Slow
 class HeldDepositTest extends EthereumHarness {
     private static final BigInteger HUNDRED = BigInteger.valueOf(100_000_000);
     private static final String IMMOVABLE =

@@ -7,12 +7,14 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a doubtful withdrawal is held with a reason, without blocking the others. */
+@Slow
 class HeldPayoutTest extends PayingHarness {
     private static final String HELD = "SELECT count(*) FROM held_items_open";
     private static final String OTHER = "0x27b1fdb04752bbc536007a920d24acb045561c26";

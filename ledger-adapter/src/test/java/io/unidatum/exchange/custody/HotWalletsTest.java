@@ -13,6 +13,7 @@ import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.Bip32Key;
 import io.unidatum.exchange.network.keys.NetworkKeys;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests transfers between the exchange's own addresses, and their reconciliation. */
+@Slow
 class HotWalletsTest extends PayingHarness {
     @Test
     void shouldSweepDepositsAndMoveTheExcessToColdStorage() throws Exception {

@@ -6,10 +6,12 @@ import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.audit.reconciliation.NetworkReports;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the work on a network scales with the addresses in use, not with the number of accounts. */
+@Slow
 class ManyAccountsTest extends SolvencyHarness {
     private static final String BALANCE_CALLS = "eth_getBalance|eth_call";
 

@@ -12,6 +12,7 @@ import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -52,6 +53,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldHoldALargeDepositUntilItIsFinal() throws Exception {
         anvil.pay(address(ALICE), ETHER.multiply(BigInteger.valueOf(100)));
         runUntil(STATES, "seen");
@@ -63,6 +65,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldHoldSmallDepositsUntilTheyReachTheMinimum() throws Exception {
         for (int i = 0; i < 4; i++) {
             anvil.pay(address(ALICE), FINNEY.shiftLeft(2));
@@ -99,6 +102,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldStopCreditingWhenACreditedDepositIsGone() throws Exception {
         anvil.mine(3);
         anvil.pay(address(ALICE), ETHER);
@@ -119,6 +123,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditTheOwnerOfAnAddressWhoseRowWasChanged() throws Exception {
         final String address = address(ALICE);
         execute("DELETE FROM network_addresses WHERE account_id = " + BOB);
@@ -132,6 +137,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** Forges rows by copying a credited deposit with one field changed, or by giving it another asset id. */
     @Test
+    @Slow
     void shouldNotCreditDepositsThatOnlyPostgresRecords() throws Exception {
         anvil.pay(address(ALICE), ETHER);
         anvil.mine(3);
@@ -158,6 +164,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditOnceThoughTheAdapterDiesAndTheClusterIsAway() throws Exception {
         anvil.pay(address(ALICE), ETHER);
         runUntil(STATES, "seen");
@@ -177,6 +184,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditNothingTwiceWhenBlocksAreReadAgain() throws Exception {
         anvil.pay(address(ALICE), ETHER);
         anvil.mine(3);
@@ -191,6 +199,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** Most nodes cannot trace a block that is an hour old. */
     @Test
+    @Slow
     void shouldCreditTheDepositsThatAPrunedNodeCanStillReport() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
@@ -212,6 +221,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldReadABlockWhoseTraceIsTooLargeForANode() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
@@ -230,6 +240,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     /** The test node has no validators, so the withdrawal is injected into its response. */
     @Test
+    @Slow
     void shouldCreditAValidatorsWithdrawal() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
@@ -245,6 +256,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldReportAGapInTheBlocksAndADifferentChain() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             restart("", node.url());
@@ -258,6 +270,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldFindARowWhoseAddressWasChanged() throws Exception {
         execute("UPDATE network_addresses SET address = 'x' WHERE account_id = " + BOB);
         runUntilItSays("a wrong deposit address for account 1002");
@@ -267,6 +280,7 @@ class NetworkDepositTest extends EthereumHarness {
 
     @ParameterizedTest
     @CsvSource({"'(\"value\":\"0x\\w+)', $10", "'\"value\":\"0x\\w+', \"value\":\"0x0"})
+    @Slow
     void shouldHoldADepositThatANodeInflatesOrHides(final String truth, final String lie) throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             liar.lie(".*", truth, lie);
@@ -283,6 +297,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditNothingFromAStalledOrSyncingNode() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             anvil.pay(address(ALICE), ETHER);
@@ -302,6 +317,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldAskTheOperatorsProgram() throws Exception {
         final HttpServer program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         program.createContext("/", request -> {

@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.vault.TestVault;
 import java.math.BigInteger;
 import java.util.List;
@@ -33,6 +34,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldRefundAnUnpayableWithdrawal() throws Exception {
         final String greedy = "0x7777777777777777777777777777777777777777";
         // This contract writes twenty storage slots at the sender's expense.
@@ -66,6 +68,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** The recipient starts reverting while the payment is pending. The token fails by returning false instead. */
     @Test
+    @Slow
     void shouldRefundAPayoutThatFailsOnTheChain() throws Exception {
         anvil.call("evm_setAutomine", false);
         withdraw(ETH, ONE, OUTSIDE);
@@ -80,6 +83,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** Write access to PostgreSQL must not be enough to change an address or amount, or to forge a withdrawal. */
     @Test
+    @Slow
     void shouldPayAccordingToTheJournalAndNotPostgres() throws Exception {
         final String thief = "0x27b1fdb04752bbc536007a920d24acb045561c26";
         final long id = exchange.requestWithdrawal(ALICE, ETH, ONE, 0, thief);
@@ -94,6 +98,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** A tampered row could assign a signed withdrawal to an asset whose refunds another component handles. */
     @Test
+    @Slow
     void shouldRefuseToRefundASignedWithdrawal() throws Exception {
         final long paid = withdraw(ETH, ONE, OUTSIDE);
         runUntil(SENT, "1");
@@ -108,6 +113,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** The recipient reverts at first, and starts accepting while the refund is still pending. */
     @Test
+    @Slow
     void shouldNotPayAWithdrawalThatIsBeingRefunded() throws Exception {
         runFor(1);
         exchange.away(true);
@@ -122,6 +128,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldNotRefundAPayoutThatOnlyOneNodeReportsAsFailed() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             restart("", liar.url(), anvil.url());
@@ -136,6 +143,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldResendAPayoutThatAReorganisationHasDropped() throws Exception {
         anvil.mine(3);
         withdraw(ETH, ONE, OUTSIDE);
@@ -148,6 +156,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldNotCancelACompletedPayoutWhoseBlockIsGone() throws Exception {
         anvil.mine(3);
         backUp();
@@ -161,6 +170,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldRaiseTheFeeOfAStuckPayoutUpToTheLimit() throws Exception {
         restart("\"replace_after_s\": 0,");
         anvil.call("evm_setAutomine", false);
@@ -180,6 +190,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** After a manual payout, an empty transaction consumes the nonce so that later payments can proceed. */
     @Test
+    @Slow
     void shouldFreeTheNonceOfAWithdrawalThatWasEndedByHand() throws Exception {
         anvil.call("evm_setAutomine", false);
         final long id = withdraw(ETH, ONE, OUTSIDE);
@@ -194,6 +205,7 @@ class NetworkPayoutTest extends PayingHarness {
 
     /** After a reorganisation the payment could still be mined, although its withdrawal is refunded. */
     @Test
+    @Slow
     void shouldWatchAnOvertakenPaymentUntilTheOtherTransactionIsConfirmed() throws Exception {
         final String open = "SELECT count(*) FROM network_transactions WHERE closed_at IS NULL";
         anvil.call("evm_setAutomine", false);
@@ -210,6 +222,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldFillNoncesThatANodeHasMadeItSkip() throws Exception {
         try (FaultyNode liar = new FaultyNode(anvil)) {
             restart("", liar.url());
@@ -225,6 +238,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldPayOthersWhileManyWait() throws Exception {
         for (int i = 0; i < 40; i++) {
             withdraw(ETH, 100 * ONE, OUTSIDE);
@@ -236,6 +250,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldCreditDepositsWhileTheVaultIsAway() throws Exception {
         vault.close();
         withdraw(ETH, ONE, OUTSIDE);
@@ -245,6 +260,7 @@ class NetworkPayoutTest extends PayingHarness {
     }
 
     @Test
+    @Slow
     void shouldDisableWithdrawalsAndDepositsIndependently() throws Exception {
         restart("\"withdrawals\": false,");
         withdraw(ETH, ONE, OUTSIDE);

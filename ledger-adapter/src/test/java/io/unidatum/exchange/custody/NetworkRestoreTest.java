@@ -2,9 +2,11 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Checks that restoring an old backup pays nothing twice, and that later deposits are found. */
+@Slow
 class NetworkRestoreTest extends PayingHarness {
     @Test
     void shouldFindDepositsSinceTheBackupAndCreditNothingTwice() throws Exception {

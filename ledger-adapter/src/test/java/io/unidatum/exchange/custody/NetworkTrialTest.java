@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.chains.Anvil;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class NetworkTrialTest {
     private static EthereumDevnet anvil;
     private FaultyNode node;

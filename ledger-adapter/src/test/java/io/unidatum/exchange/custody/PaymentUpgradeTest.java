@@ -2,12 +2,14 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the transactions that version 0.3.0 left in flight on an EVM chain take effect once after an upgrade. */
+@Slow
 class PaymentUpgradeTest extends PayingHarness {
     private static final String OPEN =
             "SELECT count(DISTINCT payment) FROM network_transactions WHERE closed_at IS NULL";

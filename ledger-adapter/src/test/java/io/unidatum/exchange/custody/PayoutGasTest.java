@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that payouts use the node's gas estimates, and that one that would fail is refused before it incurs a fee. */
+@Slow
 class PayoutGasTest extends PayingHarness {
     @Test
     void shouldPayAnUnusedAddressThatCostsSeventeenTimesATransferToOneself() throws Exception {

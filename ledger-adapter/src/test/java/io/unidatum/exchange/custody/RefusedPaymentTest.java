@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Responder;
 import io.unidatum.exchange.ledger.held.HeldItem;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests payments that pass their simulation, but that the chain refuses on submission. */
+@Slow
 class RefusedPaymentTest extends PayingHarness {
     private static final String FILTERED = "0x" + "ab".repeat(20);
     private static final String HELD = "SELECT count(*) FROM held_items_open";

@@ -53,6 +53,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldPauseAgainOnlyForALargerOrANewShortfall() throws Exception {
         book(USD, 10);
         assertPausedAfterTwoRuns("USD");
@@ -70,6 +71,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldAskTheChainAboutDepositAddressesInAQuickRun() throws Exception {
         restart("\"withdrawals\": false,");
         anvil.pay(address(BOB), ether(10));
@@ -84,6 +86,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldCountFrozenFundsAsMissingButNotAPausedToken() throws Exception {
         restart("\"withdrawals\": false,");
         token.mint(address(BOB), dollars(50_000));
@@ -101,6 +104,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldPauseForAFreezeOnlyIfBothRunsNameTheSameAddress() throws Exception {
         final AtomicReference<String> named = new AtomicReference<>(wallets.get(0));
         try (FaultyNode node = failingTransfersFrom(named::get, "execution reverted")) {
@@ -115,6 +119,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldNotTreatAnUnverifiableAddressAsFrozenOrLetItHideALoss() throws Exception {
         try (FaultyNode node = failingTransfersFrom(() -> wallets.get(0), "this sender is not served")) {
             settings = TestNetwork.settings(List.of(node.url()), usual());
@@ -128,6 +133,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldNotPauseForDepositsThatWereNotCredited() throws Exception {
         restart("\"deposits\": false,");
         token.freeze(address(BOB), true);
@@ -148,6 +154,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldNotSuggestCreditingADepositThatIsSweptDuringTheRun() throws Exception {
         restart("\"withdrawals\": false,");
         anvil.pay(address(BOB), ETHER);
@@ -162,6 +169,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldExemptFundsHeldElsewhereOrByACustodianAndDemoBalances() throws Exception {
         book(USD, 1_000_000);
         final String file = TestNetwork.text(List.of(anvil.url()), usual());
@@ -180,6 +188,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldAddUpAllNetworksOfAnAsset() throws Exception {
         final NetworkSettings twin = NetworkFile.parse(
                         TestNetwork.text(List.of(anvil.url()), usual()).replace("\"ethereum\"", "\"twin\""))
@@ -195,6 +204,7 @@ class ShortfallTest extends SolvencyHarness {
     }
 
     @Test
+    @Slow
     void shouldNotPauseWhileARestoredDatabaseCatchesUp() throws Exception {
         backUp();
         token.mint(address(BOB), dollars(5_000));

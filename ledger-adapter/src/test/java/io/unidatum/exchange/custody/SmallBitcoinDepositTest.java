@@ -6,6 +6,7 @@ import io.unidatum.exchange.fixtures.chains.ScriptedNode;
 import io.unidatum.exchange.fixtures.chains.SyntheticBitcoin;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests small deposits with a fake node that prunes its blocks and does not serve its mempool. */
+@Slow
 class SmallBitcoinDepositTest extends NetworkHarness {
     private static final String STATES = "SELECT string_agg(state, ' ' ORDER BY block_height) FROM network_deposits";
 

@@ -9,6 +9,7 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.StallingServer;
 import io.unidatum.exchange.testing.StallingServer.Mode;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(120)
+@Slow
 class StuckWorkerTest {
     private static final Duration TIMEOUT = Duration.ofMillis(150);
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Responder;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The first sweep stays in the pool for ever. As in geth, only a tip that is 10% higher replaces it. */
+@Slow
 class SweepReplacementTest extends PayingHarness {
     private static final String SWEPT = "SELECT count(swept_height) FROM network_deposits";
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests sweeps with the default minimums: 20 USD for the token, and ten times the transaction fee for ether. */
+@Slow
 class SweepTest extends PayingHarness {
     private static final String SWEPT =
             "SELECT string_agg(account_id::text, ' ' ORDER BY account_id) FROM network_deposits WHERE swept_height > 0";
@@ -37,7 +38,6 @@ class SweepTest extends PayingHarness {
     }
 
     @Test
-    @Slow
     void shouldRaiseTheThresholdOfAnAddressThatIsSweptOften() throws Exception {
         for (int sweeps = 1; sweeps <= 3; sweeps++) {
             anvil.mint(address(ALICE), dollars(20));
@@ -64,7 +64,6 @@ class SweepTest extends PayingHarness {
     }
 
     @Test
-    @Slow
     void shouldLeaveEtherWhileItsSweepWouldCostMoreThanATenth() throws Exception {
         try (FaultyNode node = new FaultyNode(anvil)) {
             node.lie("eth_maxPriorityFeePerGas", "0x\\w+", "0x" + Long.toHexString(100_000_000_000L));

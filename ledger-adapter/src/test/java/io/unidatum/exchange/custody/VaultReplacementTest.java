@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /** Replaces the vault as the manual describes, while withdrawals are open, and counts the payments on the chain. */
+@Slow
 class VaultReplacementTest extends PayingHarness {
     @Test
     void shouldPayEverythingOnceIfTheFileSurvives() throws Exception {

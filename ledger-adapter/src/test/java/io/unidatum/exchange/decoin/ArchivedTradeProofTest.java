@@ -6,6 +6,7 @@ import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settlement proofs of trades in and next to an archived period. */
+@Slow
 class ArchivedTradeProofTest {
     @Test
     void shouldNotProveATradeFromPartOfItsBatch(@TempDir final Path folder) throws SQLException, IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * good.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class BlockSpaceTest {
     private static final String OUTSIDER = "DEC" + "0".repeat(40);
     private static final long CARRIED = 899_950;

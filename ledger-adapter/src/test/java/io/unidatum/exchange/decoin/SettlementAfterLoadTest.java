@@ -1,11 +1,13 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The long windows of a saturated machine must end with its load. */
+@Slow
 class SettlementAfterLoadTest {
     private static final long SLOW_STORING_MS = 600;
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests settlement while the ledger holds its batch back. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementAheadTest {
     private static final String TRANSFERS = "SELECT concat_ws(' ', sender_wallet, recipient_wallet, amount)"
             + " FROM settlement_transfers WHERE sender_wallet IS NOT NULL ORDER BY transfer_id";

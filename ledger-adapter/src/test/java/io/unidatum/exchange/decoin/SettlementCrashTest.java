@@ -124,6 +124,7 @@ class SettlementCrashTest {
     }
 
     @Test
+    @Slow
     void shouldPayNothingTwiceAfterACrashBetweenTwoWindowsInFlight() throws Exception {
         shouldPayNothingTwiceAfterACrashInAnOverlap(SettlementStep.AFTER_OVERLAP_COMMIT, CustodyMode.POOLED);
     }
@@ -134,6 +135,7 @@ class SettlementCrashTest {
     }
 
     @Test
+    @Slow
     void shouldResolveALostResponseByTheTransfersId() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
@@ -146,6 +148,7 @@ class SettlementCrashTest {
     }
 
     @Test
+    @Slow
     void shouldRepostOnlyTransfersThatTheNodeDoesNotKnow() throws Exception {
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.requestTimeoutMs = 100;
@@ -162,6 +165,7 @@ class SettlementCrashTest {
     }
 
     @Test
+    @Slow
     void shouldSettleRefusedTransfersInALaterWindow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * must recover.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementFaultTest {
     private static final int ACCOUNTS = 10;
     private static final long EACH = 1_000;
@@ -49,7 +50,6 @@ class SettlementFaultTest {
         "REFUSE, POOLED, the node refuses transfers",
         "REFUSE, SEGREGATED, the node refuses transfers"
     })
-    @Slow
     void shouldHealAfterPostsThatFail(final Fault fault, final CustodyMode custody, final String told)
             throws Exception {
         start(custody);
@@ -66,7 +66,6 @@ class SettlementFaultTest {
     @EnumSource(
             value = Fault.class,
             names = {"GONE", "HANG", "ANSWER_500"})
-    @Slow
     void shouldHealAfterReadsThatFail(final Fault fault) throws Exception {
         start(CustodyMode.POOLED);
         harness.node().faults().reads(fault);
@@ -103,7 +102,6 @@ class SettlementFaultTest {
 
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
-    @Slow
     void shouldStopOnARestartFromGenesisAndResumeOnCommand(final CustodyMode custody) throws Exception {
         start(custody);
         trade(5);

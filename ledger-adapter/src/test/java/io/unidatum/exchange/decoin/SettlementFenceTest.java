@@ -8,6 +8,7 @@ import io.unidatum.exchange.decoin.gate.HeldPost;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Pauses an agent between recording and posting its transfers, and replaces it. It must post nothing when it resumes.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementFenceTest {
     private static final String SECRET = "a secret for this test alone";
     private static final String TRANSFERS = "SELECT concat_ws(' ', sender_wallet, recipient_wallet, amount, state)"

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests settlement with a node that is down, slow, jammed or inconsistent with the records. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementNodeTest {
     @TempDir
     Path folder;
@@ -59,7 +60,6 @@ class SettlementNodeTest {
     }
 
     @Test
-    @Slow
     void shouldGrowItsWindowsWhileTheNodeIsSlow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();

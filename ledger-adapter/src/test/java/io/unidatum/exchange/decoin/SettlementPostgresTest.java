@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests PostgreSQL failures, especially commits whose outcome is unknown. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementPostgresTest {
     private SettlementHarness harness;
 
@@ -36,7 +37,6 @@ class SettlementPostgresTest {
     }
 
     @Test
-    @Slow
     void shouldContinueFromTheRecordsWhenACommitFails() throws Exception {
         shouldSurviveFailingCommits(false);
     }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;
@@ -88,6 +89,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldSearchTheTradesOfOtherMarketsOnlyOnce() throws Exception {
         harness.deposit(1_001, 10);
         harness.trade(1_001, 1_002, 1);
@@ -124,6 +126,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldCoverTradesThatNetOutWithoutAnyTransfer() throws Exception {
         harness.deposit(1_001, 10);
         harness.deposit(1_009, 10);
@@ -137,6 +140,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveSurplusWithClearingAndKeepItsFloat() throws Exception {
         harness.deposit(3, 1_000);
         harness.deposit(1_001, 500);
@@ -150,6 +154,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldBridgeByClearingWhileFundsAreNotConfirmed() throws Exception {
         harness.deposit(3, 1_000);
         harness.deposit(1_000, 500);
@@ -173,6 +178,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldSettleBalancesThatTheNodeRounds() throws Exception {
         harness.deposit(1_000, 123_456_789_123_456_789L);
         harness.deposit(1_001, 1);
@@ -188,6 +194,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldReportAShortageAndCountTheTopUpOnce() throws Exception {
         harness.deposit(1_001, 700);
         final SettlementContext ctx = SettlementHarness.fastContext();
@@ -206,6 +213,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseAnotherSeedAndOtherNumbersOfWallets() {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilMessage("settling");
@@ -222,6 +230,7 @@ class SettlementTest {
     }
 
     @Test
+    @Slow
     void shouldLetOneAdapterSettleAtATime() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilMessage("settling");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class TradeProofTest {
     @Test
+    @Slow
     void shouldLeadFromEveryLeafToTheRootOfTreesOfAllSizes() {
         for (int size = 1; size <= 70; size++) {
             final TradeMerkleTree tree = new TradeMerkleTree();
@@ -83,6 +85,7 @@ class TradeProofTest {
     }
 
     @Test
+    @Slow
     void shouldReportANettedOrUnknownTrade() throws Exception {
         try (SettlementHarness harness = new SettlementHarness(SettlementHarness.fastNode())) {
             harness.deposit(1_001, 10);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the timing of batch writes with a simulated clock. */
+@Slow
 class BatchPaceTest {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int BUSY_ROUNDS = 150;

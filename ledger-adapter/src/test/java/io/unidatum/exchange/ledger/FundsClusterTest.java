@@ -25,6 +25,7 @@ import io.unidatum.exchange.fixtures.cluster.TestOutcome;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Deposits and withdrawals through a cluster of three real nodes, a real PostgreSQL and a development node. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class FundsClusterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final long DEC = 100_000_000L;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.history.GroupedHistory;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class GroupedRowsTest {
     private static final List<String> TABLES = List.of(
             "orders",

@@ -8,12 +8,14 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.OrderTermsEncoder;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a command of any size is written in batches of bounded size. */
+@Slow
 class LargeCommandRowsTest {
     private static final long ACCOUNT = 1001;
     private static final long MARKET = 1;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the switch carries over what an operator has built on the tables, or refuses and names it. */
+@Slow
 class LayoutCarryOverTest {
     private static final String PRIVILEGES = """
             SELECT relname, relowner::regrole, target, grantee::regrole::text, privilege_type, is_grantable

@@ -7,6 +7,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -35,6 +36,7 @@ class LayoutSwitchTest {
     }
 
     @Test
+    @Slow
     void shouldStoreTheFirstOrderOfANewExchangeInTheCompactLayout() throws SQLException {
         enable();
         market.trade(20);
@@ -71,6 +73,7 @@ class LayoutSwitchTest {
     }
 
     @Test
+    @Slow
     void shouldWriteOnDespiteAnObstacleAndLeaveTheSwitchToTheNextAdapter() throws SQLException {
         postgres.execute(database, "CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM orders");
         enable();
@@ -98,6 +101,7 @@ class LayoutSwitchTest {
     }
 
     @Test
+    @Slow
     void shouldNameALongReaderAndSwitchAfterIt() throws SQLException {
         try (StepwiseLedger ledger = ledger();
                 Connection dump = postgres.connect(database)) {
@@ -117,6 +121,7 @@ class LayoutSwitchTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForTheMaintenanceOfHistory() throws SQLException {
         try (StepwiseLedger ledger = ledger()) {
             try (Connection archiver = postgres.connect(database)) {
@@ -131,6 +136,7 @@ class LayoutSwitchTest {
     }
 
     @Test
+    @Slow
     void shouldSwitchAgainAfterABackupFromBeforeTheEventIsRestored() throws SQLException {
         final String backup = database + "_backup";
         try (StepwiseLedger ledger = ledger()) {

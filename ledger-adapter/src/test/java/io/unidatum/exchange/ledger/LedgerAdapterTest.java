@@ -77,6 +77,7 @@ class LedgerAdapterTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForPostgresAndReportThatItIsMissing() throws Exception {
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, "not_there_yet"))) {
             await().atMost(DEADLINE)
@@ -144,6 +145,7 @@ class LedgerAdapterTest {
     }
 
     @Test
+    @Slow
     void shouldStartCompanionsOnceTheTablesAreThere() throws Exception {
         final Companion companion = new Companion();
         final LedgerContext ctx = LedgerContexts.of(postgres, database);
@@ -161,6 +163,7 @@ class LedgerAdapterTest {
     }
 
     @Test
+    @Slow
     void shouldReportAFatalErrorAndChangeNothing() throws Exception {
         exchange.run(100);
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, database))) {

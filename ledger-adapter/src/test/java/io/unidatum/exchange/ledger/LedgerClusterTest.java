@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the ledger end to end, from a three-node cluster's archives to PostgreSQL. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class LedgerClusterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ACCOUNTS = 4;
@@ -33,7 +34,6 @@ class LedgerClusterTest {
     private final Random random = new Random(3);
 
     @Test
-    @Slow
     void shouldWriteTheClustersJournalOnceOverTheDeathOfTheNodeItReads() throws SQLException {
         final String database = postgres.createDatabase();
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {

@@ -40,6 +40,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldWriteEverythingOnceWhenTheAdapterDiesAtEachStep() throws SQLException {
         dieAtEach(BATCH_STEPS);
         enableCompactLayout();
@@ -112,6 +113,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldNotWriteWhenAnotherWriterWasFaster() throws SQLException {
         market.trade(20);
         final boolean[] interfere = {true};
@@ -135,6 +137,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldStandByWhileAnotherAdapterWritesAndContinueWhenItEnds() throws SQLException {
         market.trade(20);
         try (StepwiseLedger second =
@@ -154,6 +157,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldRewriteRowsThatARestoredBackupLacks() throws SQLException {
         market.trade(20);
         final String backup = database + "_backup";
@@ -177,6 +181,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldStopOnADatabaseOfAnotherJournal() throws SQLException {
         market.trade(20);
         catchUp();
@@ -193,6 +198,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldStopAtAnEventItDoesNotKnow() throws SQLException {
         market.trade(5);
         final long known = journal.end().sequence();
@@ -206,6 +212,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldStopWhenRowsHaveBeenDeleted() throws SQLException {
         market.trade(20);
         catchUp();
@@ -219,6 +226,7 @@ class LedgerCrashTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseToChangeAppendOnlyTables() throws SQLException {
         market.trade(20);
         catchUp();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Tests a PostgreSQL that is slow, full, failed over or restored. The adapter must wait, report the problem and lose
  * nothing.
  */
+@Slow
 class LedgerFaultTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -57,7 +58,6 @@ class LedgerFaultTest {
     }
 
     @Test
-    @Slow
     void shouldReportSlowPostgresAndCatchUp() throws Exception {
         final String database = openWithRows(postgres);
         final LedgerContext ctx = LedgerContexts.of(postgres, database);
@@ -80,7 +80,6 @@ class LedgerFaultTest {
     }
 
     @Test
-    @Slow
     void shouldContinueAtTheReplicaWithEverythingThatWasAcknowledged() throws Exception {
         try (TestPostgres primary = TestPostgres.own();
                 TestPostgres replica = primary.synchronousReplica()) {

@@ -7,6 +7,7 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.TermEndedException;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Pauses an adapter and replaces it. It must write nothing when it resumes. */
+@Slow
 class LedgerFenceTest {
     private static final int TAKE_OVER_MS = 200;
 

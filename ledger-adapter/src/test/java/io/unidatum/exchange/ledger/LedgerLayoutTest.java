@@ -6,12 +6,14 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the released names show the same rows in both layouts, wherever the switch falls. */
+@Slow
 class LedgerLayoutTest {
     private static final List<String> RELEASED = List.of(
             "orders",

@@ -40,6 +40,7 @@ class LedgerPropertyTest {
     }
 
     @Test
+    @Slow
     void shouldAuditChangesOfCapacity() throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.CAPACITY);
         exchange.run(400);
@@ -133,6 +134,7 @@ class LedgerPropertyTest {
     }
 
     @Test
+    @Slow
     void shouldWriteAJournalOfEncodingVersionOneAsEver() {
         Property.tries(2).check(seeds(), seed -> {
             final RandomExchange exchange = new RandomExchange(seed, 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.archive.HistoryArchive;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -39,6 +40,7 @@ class MigrationTest {
     private final TestPostgres postgres = TestPostgres.shared();
 
     @Test
+    @Slow
     void shouldCountThePositionsOfTradesThatAnOlderAdapterWroteBehindTheSwitch() throws SQLException {
         for (long seed = 1; seed <= SEEDS; seed++) {
             final String upToDate = write(seed);
@@ -58,6 +60,7 @@ class MigrationTest {
     }
 
     @Test
+    @Slow
     void shouldHaveNoPositionsBeforeTheSwitch() throws SQLException {
         final String upToDate = write(1);
         final String old = postgres.createEmptyDatabase();
@@ -91,6 +94,7 @@ class MigrationTest {
     }
 
     @Test
+    @Slow
     void shouldContinueWritingAfterTheExistingRows() throws SQLException {
         final ScriptedMarket market = new ScriptedMarket();
         market.open();
@@ -112,6 +116,7 @@ class MigrationTest {
     }
 
     @Test
+    @Slow
     void shouldArchiveAndRestoreRowsThatPredatePartitionsBesideTheWriter(@TempDir final Path folder) throws Exception {
         final ScriptedMarket market = new ScriptedMarket();
         market.open();
@@ -150,6 +155,7 @@ class MigrationTest {
     }
 
     @Test
+    @Slow
     void shouldBuildCandlesOfEveryLengthFromExistingRows() throws SQLException {
         final String old = postgres.createEmptyDatabase();
         postgres.migrate(old, "60");

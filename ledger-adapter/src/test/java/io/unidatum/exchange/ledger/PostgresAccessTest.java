@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests failover between PostgreSQL servers when the first host silently drops connection attempts. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class PostgresAccessTest {
     /** Long enough for a pool that reconnects in the background to reach its maximum back-off. */
     private static final long OUTAGE_MS = 3_000;
@@ -73,7 +74,6 @@ class PostgresAccessTest {
     }
 
     @Test
-    @Slow
     void shouldLendAConnectionAsSoonAsTheServerIsBack() throws Exception {
         final InetSocketAddress address =
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.basePort(1));

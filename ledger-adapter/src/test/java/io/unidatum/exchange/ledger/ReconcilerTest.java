@@ -12,6 +12,7 @@ import io.unidatum.exchange.client.BalancesPage;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.testing.Repository;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -180,6 +181,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindAWalletThatHoldsLessOnTheChain() {
         chain.put(CUSTODY, 899L);
 
@@ -195,6 +197,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldAllowForTransfersInFlight() throws SQLException {
         tamper("UPDATE settlement_transfers SET state = 'pending' WHERE transfer_id = 2;"
                 + " UPDATE settlement_wallets SET confirmed = 850 WHERE wallet_id = 0;"
@@ -208,6 +211,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldSumOnlyEntriesAfterTheCheckpointsOfACleanRun() throws SQLException {
         assertThat(new Reconciler(this::page, pool, client, List.of())
                         .run(true, true)

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class ReconciliationClusterTest {
     /** Enough accounts to fill several pages of balances, which are requested concurrently. */
     private static final int ACCOUNTS = 60;

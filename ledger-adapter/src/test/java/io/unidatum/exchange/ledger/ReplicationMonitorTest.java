@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Each test has its own server, because replication settings affect all databases. */
+@Slow
 class ReplicationMonitorTest {
     private static final String DATABASE = "postgres";
     private static final String MISSING = "exchange_postgres_standbys_missing";
@@ -59,7 +60,6 @@ class ReplicationMonitorTest {
     }
 
     @Test
-    @Slow
     void shouldReportFailingArchivingUntilItSucceeds() throws Exception {
         awaitMetric(FAILING, 0);
 

@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.event.ConsumerChangedEncoder;
 import io.unidatum.exchange.sbe.event.JournalAcknowledgedEncoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedEncoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedEncoder;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.sql.SQLException;
 import java.util.Random;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rows for withdrawals, candles, partitions and journal administration, using scripted events. */
+@Slow
 class WithdrawalRowsTest {
     private final TestPostgres postgres = TestPostgres.shared();
 

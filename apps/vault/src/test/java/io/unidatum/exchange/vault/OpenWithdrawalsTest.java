@@ -11,6 +11,7 @@ import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentRunner;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Tests reading open withdrawals from a real cluster's journal, including a start from a state image. */
+@Slow
 class OpenWithdrawalsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final long ONE = 100_000_000L;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class GatewayClientTest {
     @Test
     void shouldKeepReportingThroughAnOutageAndTryEveryAddress() throws Exception {

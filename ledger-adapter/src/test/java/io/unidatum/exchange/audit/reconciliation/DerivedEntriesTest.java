@@ -10,6 +10,7 @@ import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Reconciles a ledger that switched to the compact layout halfway through its first month. A quick run has checked that
  * month, and the trades of the second are new. Slices are small, so that the sums take many steps.
  */
+@Slow
 class DerivedEntriesTest {
     private static final int TRADES_PER_MONTH = 80;
     private static final SliceSize SIZE = new SliceSize(30, 12);

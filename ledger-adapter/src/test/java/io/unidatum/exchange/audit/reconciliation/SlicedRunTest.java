@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandFailure;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Tests reconciliation of a ledger that spans several slices. The objects are recreated whenever a run starts or
  * resumes, as they would be after another adapter took over.
  */
+@Slow
 class SlicedRunTest {
     private static final int ACCOUNTS = 300;
     private static final SliceSize SIZE = new SliceSize(149, 300);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 class AdoptionTest {
     private static final long FEE = 1_000;
 

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.decoin.SettlementContext;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests an otherwise idle chain, which produces a block only when it has a transfer to include. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class BlockTriggerTest {
     private static final int CONFIRMATIONS = 6;
 

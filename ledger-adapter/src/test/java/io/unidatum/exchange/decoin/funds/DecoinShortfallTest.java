@@ -3,8 +3,10 @@ package io.unidatum.exchange.decoin.funds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class DecoinShortfallTest {
     @Test
     void shouldPayNoDecWhileItIsPaused() throws Exception {

@@ -8,6 +8,7 @@ import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldCreditEachOfManyDepositsOfOneAddress() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
@@ -70,6 +72,7 @@ class DepositTest {
 
     /** PostgreSQL fails over to a replica that lacks the last commits. */
     @Test
+    @Slow
     void shouldNotMistakeAnUnrecordedSweepForForeignFunds() throws Exception {
         harness.start();
         harness.pay(harness.depositAddress(FIRST), 10 * DEC);
@@ -90,6 +93,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldNotCreditTwiceWhenBlocksAreReadAgain() throws Exception {
         harness.start();
         harness.pay(harness.depositAddress(FIRST), 10 * DEC);
@@ -106,6 +110,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldSetAsideADepositForAnUnknownAccount() throws Exception {
         harness.start();
         harness.depositAddress(FIRST);
@@ -117,6 +122,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldCountADepositFromTheEventThatBooksIt() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
@@ -140,6 +146,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldSurviveAClusterThatIsAwayAndANodeThatIsDown() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
@@ -158,6 +165,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldStopOnADifferentChain() throws Exception {
         harness.start();
         harness.pay(harness.depositAddress(FIRST), 10 * DEC);
@@ -172,6 +180,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldBeginAgainOnANewChainWithoutCreditingAgain() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
@@ -192,6 +201,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldHoldATransferThatTheBalanceDoesNotCoverAndCreditTheOthers() throws Exception {
         harness.start();
         final String address = harness.depositAddress(FIRST);
@@ -214,6 +224,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldHoldABlockWithAnUnreadableDepositAndReadOn() throws Exception {
         final String address = harness.depositAddress(FIRST);
         harness.node().faults().rewriteBlocks(json -> json.replace("\"amount\":" + 7 * DEC, "\"amount\":\"seven\""));
@@ -236,6 +247,7 @@ class DepositTest {
     }
 
     @Test
+    @Slow
     void shouldReadPastAStrangersRecipientThatPostgresRefuses() throws Exception {
         final String address = harness.depositAddress(FIRST);
         final String stranger = harness.outsider();

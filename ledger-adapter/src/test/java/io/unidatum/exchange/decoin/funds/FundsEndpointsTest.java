@@ -12,6 +12,7 @@ import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the internal endpoints over real sockets. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class FundsEndpointsTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final HttpClient HTTP =

@@ -3,6 +3,7 @@ package io.unidatum.exchange.decoin.funds;
 import static io.unidatum.exchange.decoin.ChainHarness.DEC;
 import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * stopped.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class JustArrivedTest {
     private static final int ROUNDS = 4;
     /** Longer than a window, a block interval and a node response, so that each step finds its inputs ready. */

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.decoin.SettlementContext;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests unsigned transfers, with which any client of a DeCoin node can mint DEC. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class MintedTransfersTest {
     private static final String CREDITED = "SELECT count(*) FROM chain_deposits WHERE state = 'credited'";
 

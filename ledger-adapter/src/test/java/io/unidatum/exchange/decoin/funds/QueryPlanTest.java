@@ -6,12 +6,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.custody.WithdrawalChecks;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 /** Checks that frequent queries do not slow down as the tables grow. */
+@Slow
 class QueryPlanTest {
     private static final int ROWS = 20_000;
 

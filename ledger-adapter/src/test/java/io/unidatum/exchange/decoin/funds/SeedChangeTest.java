@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the rotation of the custody seed, which moves all DEC to new wallets while trading continues. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SeedChangeTest {
     private static final long FEE = 1_000;
     private static final String FAILED_PAYOUTS =
@@ -93,7 +94,6 @@ class SeedChangeTest {
     }
 
     @Test
-    @Slow
     void shouldContinueAfterCrashesAtAnyPoint() throws Exception {
         start(CustodyMode.POOLED, 0);
         harness.runUntil("at rest", harness::isAtRest);

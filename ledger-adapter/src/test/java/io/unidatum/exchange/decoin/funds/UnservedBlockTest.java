@@ -5,6 +5,7 @@ import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Anyone can make the node fail on a block and on an address's history, with a timestamp in milliseconds. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class UnservedBlockTest {
     private FundsHarness harness;
     private ScriptedExchange exchange;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.runtime.OperatorChecks;
+import io.unidatum.exchange.testing.Slow;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checks that a withdrawal is paid only if both the address book and the operator's screening program accept it. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class WithdrawalChecksTest {
     private static final long DEC = 100_000_000;
     private static final long FEE = 1_000;

@@ -12,6 +12,7 @@ import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldBurnTheNetworkFeeAndCreditTheRestToTheHouse() throws Exception {
         final FundsContext ctx = FundsHarness.fastFunds();
         ctx.networkFee = 300;
@@ -76,6 +78,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldPayManyOfManyAccounts() throws Exception {
         harness.start();
         final List<String> addresses = new ArrayList<>();
@@ -92,6 +95,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldCountAPayoutFromTheEventThatEndsTheWithdrawal() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
@@ -135,6 +139,7 @@ class WithdrawalTest {
                 "DEC4dc74d361ff245706ca27106e0e28e8ef3da2db",
                 "dec4dc74d361ff245706ca27106e0e28e8ef3da2dbd"
             })
+    @Slow
     void shouldReleaseAnUnpayableWithdrawal(final String address) throws Exception {
         harness.start();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, address);
@@ -147,6 +152,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldNotPayTheZeroAddress() throws Exception {
         harness.start();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, "DEC" + "0".repeat(40));
@@ -155,6 +161,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldNeitherPayNorRefundOnADecisionAloneWhileTheChainCannotBeChecked() throws Exception {
         final String unreadable = harness.outsider();
         harness.node()
@@ -185,6 +192,7 @@ class WithdrawalTest {
 
     /** The wallets' balances agree with the records here, so only the search can find the payment. */
     @Test
+    @Slow
     void shouldFindAForgottenPayoutInTheBlocksIfTheHistoryIsUnreadable() throws Exception {
         final String address = harness.outsider();
         harness.start();
@@ -201,6 +209,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldNotPayIntoItsOwnWallets() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
@@ -220,6 +229,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldPayToADepositAddressOfTheExchangeAndCreditItsAccount() throws Exception {
         harness.start();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, harness.depositAddress(FIRST + 1));
@@ -230,6 +240,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveOtherAssetsToTheOperator() throws Exception {
         harness.start();
         final long id = exchange.requestWithdrawal(FIRST, ScriptedExchange.USD, 500, 1, "IBAN123");
@@ -241,6 +252,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForCoverAndSweepHoweverLittleForIt() throws Exception {
         final FundsContext ctx = FundsHarness.fastFunds();
         ctx.sweepMinimum = DEC;
@@ -266,6 +278,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldPayFromTheAccountsOwnWalletInSegregatedCustody() throws Exception {
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.custodyMode = CustodyMode.SEGREGATED;
@@ -290,6 +303,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldReportAWithdrawalThatNoBlockCanCarry() throws Exception {
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.blockCap = 1_000L;
@@ -302,6 +316,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldPayAgainOnlyOnceARefusedTransferCanNoLongerBeMined() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
@@ -324,6 +339,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldHoldAPayoutThatIsAlwaysRefusedAndPayTheOthers() throws Exception {
         harness.start();
         final String refused = harness.outsider();
@@ -346,6 +362,7 @@ class WithdrawalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LOSE_ANSWER", "ANSWER_500", "HANG"})
+    @Slow
     void shouldPayOnceWhateverANodeAnswers(final String fault) throws Exception {
         final SettlementContext ctx = FundsHarness.fastSettlement();
         ctx.requestTimeoutMs = 100;
@@ -364,6 +381,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldContinueWhenTheNodeWasAwayInBetween() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
@@ -377,6 +395,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldStopRatherThanRepeatAPayoutThatTheRecordsLack() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);
@@ -403,6 +422,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldCheckAnAddressBeforeItIsPaidThoughTheWalletIsNotAtRest() throws Exception {
         harness.start();
         harness.runUntil("at rest", harness::isAtRest);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class NonceFinderTest {
     private static final String SENDER = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
     private static final String RECIPIENT = "DECe3af753323e7676550bc0a056c6ddd9569a122f9";

@@ -16,6 +16,7 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Repository;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,6 +91,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldKeepOrdersThatOutliveThePeriodWithTheirListsAndFills() throws Exception {
         execute("""
                 UPDATE orders SET status = 2 WHERE order_id = 1;
@@ -117,6 +119,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldCountTheEntriesOfKeptTradesOnceOnBothSidesOfTheSwitch() throws Exception {
         execute("UPDATE orders SET status = 2 WHERE order_id IN (1, 26)");
         final List<String> sums = query("SELECT account_id, asset_id, sum(amount) FROM ledger_entries"
@@ -142,6 +145,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldRestoreAPeriodAfterTheSwitchThatWasArchivedBeforeIt() throws Exception {
         // A period that ended before the upgrade has no partition of order_rows.
         execute("DROP TABLE order_rows_2024_01_01; DELETE FROM partitions WHERE name = 'order_rows_2024_01_01'");
@@ -158,6 +162,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldEndAPeriodAtItsLastCancellationThoughThatHasNoRowOfItsOwn() throws Exception {
         ledger.switchLayoutHalfwayThrough(0);
         final long next = Long.parseLong(
@@ -170,6 +175,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseTheSumsOfAnOlderBuildOnlyAfterTheSwitch() throws Exception {
         final String sums = "INSERT INTO archive_sums VALUES ('trades', 1000, 1, 0)";
         execute(sums);
@@ -179,6 +185,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldApplyThePlanOfAReleasedNameToEveryTableBehindIt() throws Exception {
         ledger.switchLayout();
 
@@ -196,6 +203,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldResumeAfterLosingItsConnectionAtEveryStep() throws Exception {
         final List<String> before = contents();
         ledger.switchLayoutHalfwayThrough(0);
@@ -210,6 +218,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldRemoveNothingUntilTheFilesReadBackCorrectly() throws Exception {
         final List<String> before = contents();
         try (HistoryArchive archive = open(step -> damageEntries())) {
@@ -223,6 +232,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldLoadNothingFromADamagedArchive() throws Exception {
         archive(1);
         final Path damaged = damageEntries();
@@ -237,6 +247,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseAPeriodThatIsStillNeeded() throws Exception {
         execute("UPDATE reconciliation_runs SET differences = 1");
         assertThatThrownBy(() -> archive(1)).hasMessageContaining("reconciliation");
@@ -270,6 +281,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseAfterAnUnfinishedRunOnlyIfItFoundDifferences() throws Exception {
         execute("""
                 INSERT INTO reconciliation_runs
@@ -282,6 +294,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForReadersOfTheOldOpeningBalances() throws Exception {
         final FutureTask<Integer> archiving = new FutureTask<>(() -> archive(1));
         try (Connection reader = source.getConnection()) {
@@ -299,6 +312,7 @@ class HistoryArchiveTest {
     }
 
     @Test
+    @Slow
     void shouldArchiveOnlyOnAScheduleThatIsSetAndLeaveRestoredPeriods() throws Exception {
         final ArchiveContext context = new ArchiveContext();
         context.folder = folder;

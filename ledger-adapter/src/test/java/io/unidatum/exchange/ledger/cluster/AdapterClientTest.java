@@ -13,6 +13,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the adapter's commands against a real cluster node. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class AdapterClientTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int DEC = 1;

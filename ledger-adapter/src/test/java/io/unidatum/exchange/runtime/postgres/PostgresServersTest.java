@@ -8,6 +8,7 @@ import io.unidatum.exchange.fixtures.cluster.CutLine;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests connections when a server or its standby is lost. It is here because the fixtures depend on the runtime. */
+@Slow
 class PostgresServersTest {
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(50);
 

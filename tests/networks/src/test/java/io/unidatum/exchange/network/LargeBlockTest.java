@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads the largest blocks in a JVM with a quarter of the heap that the small profile gives the ledger. */
+@Slow
 class LargeBlockTest {
     private static final String RECIPIENT = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 
@@ -33,7 +34,6 @@ class LargeBlockTest {
         assertFindsTheDeposits(Content.EVENTS);
     }
 
-    @Slow
     @ParameterizedTest
     @EnumSource(names = {"CALLS", "PAYMENTS", "TRANSACTIONS"})
     void shouldReadOtherBlocksOf200MillionGas(final Content content) throws Exception {

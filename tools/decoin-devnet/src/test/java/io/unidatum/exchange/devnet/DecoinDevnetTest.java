@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -263,6 +264,7 @@ class DecoinDevnetTest {
     }
 
     @Test
+    @Slow
     void shouldAnswerAnyBodyWithARefusalAndMineOn() throws Exception {
         final Random random = new Random(42);
         for (int i = 0; i < 500; i++) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the development node reproduces quirks observed on a real node. */
+@Slow
 class QuirksTest {
     private static final TestKey ALICE = TestKey.of("11");
     private static final TestKey BOB = TestKey.of("2a");

@@ -12,6 +12,7 @@ import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.ReplyClass;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which replies of an Ethereum node count as evidence. */
+@Slow
 class NodeErrorsTest {
     private static final String ALICE = "0x" + "a1".repeat(20);
     private static final String BOB = "0x" + "b0".repeat(20);

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the same blocks through nodes that imitate other Ethereum implementations and hosted providers. */
+@Slow
 class OtherNodesTest {
     private static final String ALICE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
     private static final BigInteger FINNEY = BigInteger.TEN.pow(15);
@@ -220,7 +221,6 @@ class OtherNodesTest {
     }
 
     /** The node never responds to a request for the trace of a contract's creation. */
-    @Slow
     @Test
     void shouldSetAsideATransactionWhoseTraceOutlastsTheDeadline() throws IOException {
         final ScriptedNode.Script hanging = (method, parameters, out) -> {
