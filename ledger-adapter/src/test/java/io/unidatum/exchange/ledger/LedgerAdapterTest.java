@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class LedgerAdapterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final RandomExchange exchange = new RandomExchange(7);
     private final TestJournal journal = exchange.journal();
@@ -208,7 +209,7 @@ class LedgerAdapterTest {
         final HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + adapter.statusPort() + path))
                 .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+        return HTTP.send(request, BodyHandlers.ofString()).body();
     }
 
     private static final class Companion implements LedgerCompanion {
