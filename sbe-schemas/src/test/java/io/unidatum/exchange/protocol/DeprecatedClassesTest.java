@@ -2,17 +2,27 @@ package io.unidatum.exchange.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
+import io.unidatum.exchange.sbe.event.SubAccountChangedEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetSubAccountDecoder;
+import io.unidatum.exchange.sbe.order.SetSubAccountEncoder;
+import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Tests the classes and methods that are kept for programs compiled against earlier releases. */
@@ -67,6 +77,49 @@ class DeprecatedClassesTest {
                         RejectReason.OVERLOADED,
                         RejectReason.NOT_INITIALISED),
                 matching(RejectReason.values(), RejectMemory::passesSoon));
+    }
+
+    @Test
+    void shouldWriteAndReadAccountNamesInAscii() {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
+
+        final SetSubAccountDecoder command = new SetSubAccountDecoder();
+        command.wrap(buffer, 0, command.sbeBlockLength(), command.sbeSchemaVersion());
+        assertAsciiName(new SetSubAccountEncoder().wrap(buffer, 0)::name, command::getName);
+
+        final SubAccountChangedDecoder event = new SubAccountChangedDecoder();
+        event.wrap(buffer, 0, event.sbeBlockLength(), event.sbeSchemaVersion());
+        assertAsciiName(new SubAccountChangedEncoder().wrap(buffer, 0)::name, event::getName);
+
+        final AccountStateDecoder state = new AccountStateDecoder();
+        state.wrap(buffer, 0, state.sbeBlockLength(), state.sbeSchemaVersion());
+        assertAsciiName(new AccountStateEncoder().wrap(buffer, 0)::name, state::getName);
+    }
+
+    @Test
+    void shouldReadEachByteOfAnotherScriptAsAQuestionMark() {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
+        new SetSubAccountEncoder().wrap(buffer, 0).name("Zürich");
+        final SetSubAccountDecoder command = new SetSubAccountDecoder();
+        command.wrap(buffer, 0, command.sbeBlockLength(), command.sbeSchemaVersion());
+
+        assertName("Z??rich", command::getName);
+    }
+
+    private static void assertAsciiName(final Consumer<CharSequence> writer, final ToIntFunction<Appendable> reader) {
+        writer.accept("x".repeat(64));
+        assertName("x".repeat(64), reader);
+        writer.accept(new StringBuilder("Zürich"));
+        assertName("Z?rich", reader);
+        writer.accept(null);
+        assertName("", reader);
+        assertThrows(IndexOutOfBoundsException.class, () -> writer.accept("x".repeat(65)));
+    }
+
+    private static void assertName(final String expected, final ToIntFunction<Appendable> reader) {
+        final StringBuilder name = new StringBuilder();
+        assertEquals(expected.length(), reader.applyAsInt(name));
+        assertEquals(expected, name.toString());
     }
 
     private static <T> Set<T> matching(final T[] values, final Predicate<T> predicate) {
