@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
@@ -15,6 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
  * Benchmarks of the book, state machine, cluster and ledger must not depend on the launcher, gateway or publisher. The
  * end-to-end benchmark uses only public interfaces, as drills do.
  */
+@ArchTag("slow")
 @AnalyzeClasses(packages = "io.unidatum.exchange.benchmarks", importOptions = ImportOption.DoNotIncludeTests.class)
 class BenchmarkDependencyTest {
     private static final String ROOT = "io.unidatum.exchange.";

@@ -6,19 +6,21 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.unidatum.exchange.system.ProductClasses.noProductClassesThat;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.util.stream.Stream;
 
 /** Dependencies run one way: schemas, then client and cluster service, then gateway and adapters, then the launcher. */
+@ArchTag("slow")
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
-        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
+        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutTestSupport.class})
 class DependencyDirectionTest {
     private static final String ROOT = "io.unidatum.exchange.";
     private static final String[] SERVICE = {ROOT + "engine..", ROOT + "node.."};
@@ -34,32 +36,28 @@ class DependencyDirectionTest {
     };
 
     @ArchTest
-    static final ArchRule SCHEMAS_AND_RUNTIME_KNOW_NOBODY = noClasses()
-            .that()
+    static final ArchRule SCHEMAS_AND_RUNTIME_KNOW_NOBODY = noProductClassesThat()
             .resideInAnyPackage(ROOT + "sbe..", ROOT + "protocol..", ROOT + "runtime..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(concat(concat(SERVICE, EDGES), ROOT + "client..", ROOT + "cli.."));
 
     @ArchTest
-    static final ArchRule ORDER_BOOK_KNOWS_NOBODY = noClasses()
-            .that()
+    static final ArchRule ORDER_BOOK_KNOWS_NOBODY = noProductClassesThat()
             .resideInAPackage(ROOT + "book..")
             .should()
             .dependOnClassesThat(
                     resideInAPackage("io.unidatum.exchange..").and(resideOutsideOfPackage(ROOT + "book..")));
 
     @ArchTest
-    static final ArchRule BENCHMARKS_ARE_NOBODYS_DEPENDENCY = noClasses()
-            .that()
+    static final ArchRule BENCHMARKS_ARE_NOBODYS_DEPENDENCY = noProductClassesThat()
             .resideOutsideOfPackage(ROOT + "benchmarks..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "benchmarks..");
 
     @ArchTest
-    static final ArchRule DRILLS_ARE_NOBODYS_DEPENDENCY = noClasses()
-            .that()
+    static final ArchRule DRILLS_ARE_NOBODYS_DEPENDENCY = noProductClassesThat()
             .resideOutsideOfPackage(ROOT + "drills..")
             .should()
             .dependOnClassesThat()
@@ -69,8 +67,7 @@ class DependencyDirectionTest {
     static final ArchRule DRIVER_USES_NO_OTHER_MODULE = usesOnly("driver");
 
     @ArchTest
-    static final ArchRule DRIVER_IS_FOR_TESTS_AND_DEVELOPMENT_TOOLS = noClasses()
-            .that()
+    static final ArchRule DRIVER_IS_FOR_TESTS_AND_DEVELOPMENT_TOOLS = noProductClassesThat()
             .resideOutsideOfPackages(
                     packages("driver", "drills", "benchmarks", "fixtures", "cli.demo", "cli.replay", "cli.rest"))
             .should()
@@ -78,24 +75,21 @@ class DependencyDirectionTest {
             .resideInAPackage(ROOT + "driver..");
 
     @ArchTest
-    static final ArchRule SIMULATOR_IS_NOBODYS_DEPENDENCY = noClasses()
-            .that()
+    static final ArchRule SIMULATOR_IS_NOBODYS_DEPENDENCY = noProductClassesThat()
             .resideOutsideOfPackage(ROOT + "simulator..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "simulator..");
 
     @ArchTest
-    static final ArchRule DRILLS_SEE_THE_EXCHANGE_FROM_OUTSIDE = noClasses()
-            .that()
+    static final ArchRule DRILLS_SEE_THE_EXCHANGE_FROM_OUTSIDE = noProductClassesThat()
             .resideInAPackage(ROOT + "drills..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(concat(concat(SERVICE, EDGES), ROOT + "client..", ROOT + "cli.."))
                     .and(resideOutsideOfPackage(ROOT + "client.binary")));
 
     @ArchTest
-    static final ArchRule CLUSTER_SERVICE_KNOWS_NO_CLIENT_AND_NO_EDGE = noClasses()
-            .that()
+    static final ArchRule CLUSTER_SERVICE_KNOWS_NO_CLIENT_AND_NO_EDGE = noProductClassesThat()
             .resideInAnyPackage(SERVICE)
             .should()
             .dependOnClassesThat()
@@ -107,8 +101,7 @@ class DependencyDirectionTest {
 
     /** The classes of these packages are public only because the engine's packages use each other. */
     @ArchTest
-    static final ArchRule INNER_PACKAGES_OF_THE_ENGINE_ARE_PRIVATE = noClasses()
-            .that()
+    static final ArchRule INNER_PACKAGES_OF_THE_ENGINE_ARE_PRIVATE = noProductClassesThat()
             .resideOutsideOfPackage(ROOT + "engine..")
             .should()
             .dependOnClassesThat(resideInAPackage(ROOT + "engine..")
@@ -116,16 +109,14 @@ class DependencyDirectionTest {
                     .and(not(nameMatching(ENGINE_HOST_TYPES))));
 
     @ArchTest
-    static final ArchRule CLIENT_KNOWS_NO_SERVICE_AND_NO_EDGE = noClasses()
-            .that()
+    static final ArchRule CLIENT_KNOWS_NO_SERVICE_AND_NO_EDGE = noProductClassesThat()
             .resideInAPackage(ROOT + "client..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(concat(concat(SERVICE, EDGES), ROOT + "cli.."));
 
     @ArchTest
-    static final ArchRule EDGES_KNOW_NO_SERVICE_AND_NO_LAUNCHER = noClasses()
-            .that()
+    static final ArchRule EDGES_KNOW_NO_SERVICE_AND_NO_LAUNCHER = noProductClassesThat()
             .resideInAnyPackage(EDGES)
             .should()
             .dependOnClassesThat()
@@ -146,8 +137,7 @@ class DependencyDirectionTest {
             nobodyButLauncherUses("custody", ROOT + "decoin..", ROOT + "audit..");
 
     @ArchTest
-    static final ArchRule NETWORKS_KNOW_NOTHING_OF_THE_EXCHANGE = noClasses()
-            .that()
+    static final ArchRule NETWORKS_KNOW_NOTHING_OF_THE_EXCHANGE = noProductClassesThat()
             .resideInAPackage(ROOT + "network..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
@@ -179,8 +169,7 @@ class DependencyDirectionTest {
     static final ArchRule WEBHOOKS_ARE_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("webhooks");
 
     @ArchTest
-    static final ArchRule WEBHOOK_SENDER_KNOWS_NOTHING_OF_THE_INSIDE = noClasses()
-            .that()
+    static final ArchRule WEBHOOK_SENDER_KNOWS_NOTHING_OF_THE_INSIDE = noProductClassesThat()
             .resideInAPackage(ROOT + "webhooks..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
@@ -200,16 +189,14 @@ class DependencyDirectionTest {
     static final ArchRule CLIENT_LIBRARIES_USE_NO_APPLICATION = usesOnly("client", "runtime", "protocol", "sbe");
 
     @ArchTest
-    static final ArchRule ONLY_THE_ROOT_COMMAND_USES_THE_CONSOLE = noClasses()
-            .that()
+    static final ArchRule ONLY_THE_ROOT_COMMAND_USES_THE_CONSOLE = noProductClassesThat()
             .resideOutsideOfPackages(ROOT + "cli", ROOT + "cli.console..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.console..");
 
     @ArchTest
-    static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noClasses()
-            .that()
+    static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noProductClassesThat()
             .resideInAnyPackage(packages(
                     "cli.process",
                     "cli.base",
@@ -223,16 +210,14 @@ class DependencyDirectionTest {
             .resideInAPackage(ROOT + "cli.operator..");
 
     @ArchTest
-    static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noClasses()
-            .that()
+    static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noProductClassesThat()
             .resideInAnyPackage(packages("cli.operator", "cli.console"))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.process..");
 
     @ArchTest
-    static final ArchRule GATEWAY_MONITORING_USES_NO_PROTOCOL = noClasses()
-            .that()
+    static final ArchRule GATEWAY_MONITORING_USES_NO_PROTOCOL = noProductClassesThat()
             .resideInAPackage(ROOT + "gateway.ops..")
             .should()
             .dependOnClassesThat()
@@ -240,8 +225,7 @@ class DependencyDirectionTest {
 
     /** Lists what is allowed, so that the rule also covers modules that are added later. */
     private static ArchRule usesOnly(final String name, final String... allowed) {
-        return noClasses()
-                .that()
+        return noProductClassesThat()
                 .resideInAPackage(ROOT + name + "..")
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
@@ -253,8 +237,7 @@ class DependencyDirectionTest {
     }
 
     private static ArchRule nobodyButLauncherUses(final String name, final String... users) {
-        return noClasses()
-                .that()
+        return noProductClassesThat()
                 .resideOutsideOfPackages(concat(users, ROOT + name + "..", ROOT + "cli.."))
                 .should()
                 .dependOnClassesThat()

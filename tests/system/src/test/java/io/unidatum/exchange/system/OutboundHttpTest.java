@@ -1,11 +1,12 @@
 package io.unidatum.exchange.system;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.unidatum.exchange.system.ProductClasses.noProductClassesThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
@@ -13,9 +14,10 @@ import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import java.util.regex.Pattern;
 
 /** Each HTTP transport is used through one class, which limits the time and size of the whole response. */
+@ArchTag("slow")
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
-        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutBenchmarks.class})
+        importOptions = {ImportOption.DoNotIncludeTests.class, WithoutTestSupport.class})
 class OutboundHttpTest {
     private static final Pattern OTHER_CLIENTS = Pattern.compile(String.join(
             "|",
@@ -31,8 +33,7 @@ class OutboundHttpTest {
     };
 
     @ArchTest
-    static final ArchRule ONLY_THE_BOUNDED_CLIENT_MAKES_CALLS = noClasses()
-            .that()
+    static final ArchRule ONLY_THE_BOUNDED_CLIENT_MAKES_CALLS = noProductClassesThat()
             .resideOutsideOfPackages(DEVELOPMENT_TOOLS)
             .and()
             .doNotBelongToAnyOf(BoundedHttpClient.class, BoundedVertxClient.class)

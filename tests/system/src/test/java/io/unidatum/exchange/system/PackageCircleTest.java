@@ -7,6 +7,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
@@ -14,6 +15,7 @@ import com.tngtech.archunit.lang.ArchRule;
  * Checks that there are no package cycles, including in benchmarks and tools, and that the gateway's protocols only
  * adapt its core.
  */
+@ArchTag("slow")
 @AnalyzeClasses(
         packages = "io.unidatum.exchange",
         importOptions = {ImportOption.DoNotIncludeTests.class, WithoutTestSupport.class})
