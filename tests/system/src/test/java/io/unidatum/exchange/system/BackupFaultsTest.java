@@ -35,7 +35,7 @@ class BackupFaultsTest {
     private static final String WAITING_WAL = "SELECT name FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
     private static final String SESSIONS = "SELECT pid FROM pg_stat_activity WHERE usename = 'exchange'";
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private static Path folder;
 
     private static BackedUpExchange exchange;
@@ -99,7 +99,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldBackUpANewPrimaryBeforeItsFirstCheckpointHasEnded(@TempDir final Path site) throws Exception {
+    void shouldBackUpANewPrimaryBeforeItsFirstCheckpointHasEnded(@TempDir(factory = InMemory.class) final Path site) throws Exception {
         try (BackedUpExchange other = new BackedUpExchange(site)) {
             other.backUp();
             // The checkpoint that follows a promotion spreads the writes of these pages over minutes.
@@ -132,7 +132,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldRegisterANewDatabaseThatIsAlreadyTryingToArchive(@TempDir final Path site) throws Exception {
+    void shouldRegisterANewDatabaseThatIsAlreadyTryingToArchive(@TempDir(factory = InMemory.class) final Path site) throws Exception {
         try (BackedUpExchange other = new BackedUpExchange(site)) {
             holdArchiveLock(site, "sleep 4");
             final Path first = other.backUp();

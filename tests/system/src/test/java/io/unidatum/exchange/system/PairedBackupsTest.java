@@ -39,12 +39,12 @@ class PairedBackupsTest {
     private static final String WAITING_WAL =
             "SELECT name FROM pg_ls_archive_statusdir() WHERE name ~ '^\\w{24}\\.ready'";
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private static Path shared;
 
     private static BackedUpExchange exchange;
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     private Path folder;
 
     @BeforeAll
