@@ -2,10 +2,8 @@ package io.unidatum.exchange.system;
 
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.drills.exchange.ArchivingPostgres;
 import io.unidatum.exchange.driver.FreePorts;
@@ -20,8 +18,6 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -72,14 +68,7 @@ final class BackedUpExchange implements AutoCloseable {
     /** Runs a command with the given settings, checks its exit code, and returns what it printed. */
     static String run(final Map<String, String> environment, final int exitCode, final Object... words) {
         final String[] arguments = Stream.of(words).map(String::valueOf).toArray(String[]::new);
-        final StringWriter output = new StringWriter();
-        final PrintWriter writer = new PrintWriter(output, true);
-        final int actual = ExchangeCommand.commandLineFor(arguments, SettingSource.load(environment, arguments))
-                .setOut(writer)
-                .setErr(writer)
-                .execute(arguments);
-        assertThat(actual).as(output.toString()).isEqualTo(exitCode);
-        return output.toString();
+        return InProcessCommand.run(SettingSource.load(environment, arguments), exitCode, arguments);
     }
 
     String run(final int exitCode, final Object... words) {

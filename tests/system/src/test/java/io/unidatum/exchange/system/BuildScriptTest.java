@@ -40,6 +40,9 @@ class BuildScriptTest {
             touch tools/cli/target/exchange/lib/cli.jar
             """;
 
+    /** Replaces {@code sleep}, with which the script pauses for a second before each report. */
+    private static final String SHORT_SLEEP = "#!/bin/sh\nPATH=${PATH#*:}\nexec sleep 0.1\n";
+
     private final List<Process> builds = new ArrayList<>();
 
     @TempDir
@@ -53,7 +56,8 @@ class BuildScriptTest {
             Files.copy(Repository.file(script), root.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
         assertThat(write("mvnw", MAVEN).toFile().setExecutable(true)).isTrue();
-        Files.createDirectories(root.resolve("target"));
+        assertThat(write("target/bin/sleep", SHORT_SLEEP).toFile().setExecutable(true))
+                .isTrue();
     }
 
     @AfterEach
@@ -192,6 +196,7 @@ class BuildScriptTest {
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("target/output").toFile());
         builder.environment().put("BUILD_REPORT_S", "1");
+        builder.environment().put("PATH", root.resolve("target/bin") + ":" + System.getenv("PATH"));
         final Process build = builder.start();
         builds.add(build);
         return build;

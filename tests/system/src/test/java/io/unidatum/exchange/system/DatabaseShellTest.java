@@ -29,6 +29,7 @@ class DatabaseShellTest {
     @Test
     void shouldAnswerStatementsThatArePipedInWithPlainTables() throws IOException, InterruptedException {
         final ProcessBuilder command = new ProcessBuilder(Launcher.file().toString(), "shell-db");
+        command.environment().putAll(Launcher.QUICK_START);
         command.environment()
                 .putAll(Map.of(
                         "DATA_DIR", exchange.dataFolder().toString(),

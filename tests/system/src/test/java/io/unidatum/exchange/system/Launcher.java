@@ -5,10 +5,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Locates the launcher script of the built distribution. */
-final class Launcher {
+public final class Launcher {
+    /** JVM options for processes that end before the C2 compiler pays off. Compiled classes need no verification. */
+    public static final Map<String, String> QUICK_START = Map.of(
+            "EXCHANGE_JAVA_OPTS",
+            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
+
     private static final Path FILE = Path.of("../../tools/cli/target/exchange/bin/exchange");
     private static final Path CLASSES = FILE.resolveSibling("../lib/classes-" + System.getProperty("java.version")
             + (ClassArchiveCommand.KEEPS_PROFILES ? ".aot" : ".jsa"));

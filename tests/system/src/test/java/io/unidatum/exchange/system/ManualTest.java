@@ -7,9 +7,13 @@ import io.unidatum.exchange.cli.settings.SettingSource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ class ManualTest {
     void shouldLinkToPagesAndHeadingsThatExist() throws IOException {
         final List<String> broken = new ArrayList<>();
         final Set<Path> linked = new HashSet<>();
+        final Map<Path, Set<String>> anchors = new HashMap<>();
         final List<ManualPage> pages = ManualPage.all();
         for (final ManualPage page : pages) {
             for (final String link : page.links()) {
@@ -41,7 +46,8 @@ class ManualTest {
                 linked.add(target);
                 if (!Files.exists(target)
                         || link.contains("#")
-                                && !ManualPage.read(target).anchors().contains(link.replaceFirst(".*#", ""))) {
+                                && !anchors.computeIfAbsent(target, ManualTest::anchorsOf)
+                                        .contains(link.replaceFirst(".*#", ""))) {
                     broken.add(page.file() + ": " + link);
                 }
             }
@@ -143,6 +149,10 @@ class ManualTest {
         }
     }
 
+    private static Set<String> anchorsOf(final Path file) {
+        return ManualPage.read(file).anchors();
+    }
+
     /** Finds the first table row that begins with {@code start}, and returns the numbers after its first cell. */
     private static List<String> numbersOfRow(final String text, final String start) {
         final String row = text.lines()
@@ -158,7 +168,7 @@ class ManualTest {
 
     private static String manual(final String... address) {
         final StringWriter printed = new StringWriter();
-        ExchangeCommand.commandLine(SettingSource.load(Map.of()))
+        ExchangeCommand.commandLineFor(new String[] {"manual"}, SettingSource.load(Map.of()))
                 .setOut(new PrintWriter(printed))
                 .setErr(new PrintWriter(printed))
                 .execute(Stream.concat(Stream.of("manual"), Stream.of(address)).toArray(String[]::new));
@@ -184,10 +194,20 @@ class ManualTest {
     }
 
     private static Set<String> filesOfTheRepository() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("../.."))) {
-            return files.filter(file -> !file.toString().contains("/target/"))
-                    .map(file -> file.getFileName().toString())
-                    .collect(Collectors.toSet());
-        }
+        final Set<String> names = new HashSet<>();
+        Files.walkFileTree(Path.of("../.."), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(final Path folder, final BasicFileAttributes attributes) {
+                // Build output is large, and other tests change it meanwhile.
+                return folder.endsWith("target") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(final Path file, final BasicFileAttributes attributes) {
+                names.add(file.getFileName().toString());
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return names;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class ProductionDistributionTest {
     }
 
     @Test
+    @Slow
     void shouldNameItsJarsInItsBillOfMaterials() throws IOException {
         final JsonNode bill =
                 new ObjectMapper().readTree(DISTRIBUTION.resolve("sbom.json").toFile());
@@ -38,6 +40,7 @@ class ProductionDistributionTest {
     }
 
     @Test
+    @Slow
     void shouldStateThatAeronIsModified() throws IOException {
         assertThat(DISTRIBUTION.resolve("NOTICE")).content().contains("modified version of Aeron");
         assertThat(DISTRIBUTION.resolve("sbom.json"))
@@ -46,11 +49,12 @@ class ProductionDistributionTest {
     }
 
     @Test
+    @Slow
     void shouldExplainWhereTheDevelopmentCommandsAre() throws Exception {
-        final Process process = new ProcessBuilder(
-                        DISTRIBUTION.resolve("bin/exchange").toString(), "run", "--rest-port", "9000")
-                .redirectErrorStream(true)
-                .start();
+        final ProcessBuilder builder =
+                new ProcessBuilder(DISTRIBUTION.resolve("bin/exchange").toString(), "run", "--rest-port", "9000");
+        builder.environment().putAll(Launcher.QUICK_START);
+        final Process process = builder.redirectErrorStream(true).start();
         final String output = new String(process.getInputStream().readAllBytes());
 
         assertThat(output).contains("'run' is for development and tests").contains("tools/cli/target/exchange");

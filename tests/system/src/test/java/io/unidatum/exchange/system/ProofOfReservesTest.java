@@ -99,6 +99,7 @@ class ProofOfReservesTest {
 
     @Test
     @Needs(Tool.PYTHON)
+    @Slow
     void shouldProveAWholeFirmInOneStatement() throws Exception {
         final Trader master = exchange.trader(FIRM);
         final String desk = master.post(
@@ -132,6 +133,7 @@ class ProofOfReservesTest {
     }
 
     @Test
+    @Slow
     void shouldProveBalancesOnThePage() throws IOException {
         try (Browser browser = Browser.launch()) {
             browser.open(url() + "/proof?account=" + ACCOUNT);

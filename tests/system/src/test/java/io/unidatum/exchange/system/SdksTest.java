@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the installed packages from {@code clients/build}, and a program that knows only the exchange's URL. */
+@Slow
 @Needs({Tool.NODE, Tool.PYTHON})
 @ExtendWith(SharedExchange.class)
 class SdksTest {
@@ -47,7 +48,7 @@ class SdksTest {
     @BeforeAll
     static void build(final RunningExchange exchange) throws Exception {
         run(Map.of(), ROOT.resolve("clients/build").toString()).successfully();
-        final String key = exchange.run(0, "admin", "api-key", "1020");
+        final String key = SharedExchange.admin(exchange, "api-key", "1020");
         final Path secret = Files.writeString(folder.resolve("secret"), found("secret: *(\\w+)", key));
         ENVIRONMENT.put(
                 "EXCHANGE_URL",
@@ -101,7 +102,7 @@ class SdksTest {
     @Test
     void shouldDeliverBothFillsOfATradeWithOneself(final RunningExchange exchange) throws Exception {
         SharedExchange.createMarket(exchange, 47, "BTC/DEC", "DEC/USD");
-        exchange.run(0, "admin", "status", "BTC/DEC", "auction");
+        SharedExchange.admin(exchange, "status", "BTC/DEC", "auction");
         final List<FutureTask<Run>> traders = List.of(
                 new FutureTask<>(() -> run(ENVIRONMENT, PYTHON, ROOT + "/clients/python/tests/auction.py")),
                 new FutureTask<>(() -> run(ENVIRONMENT, "node", BUILT + "/test/auction.js")));
@@ -117,7 +118,7 @@ class SdksTest {
                                             .size()
                                     == 2);
         } finally {
-            exchange.run(0, "admin", "status", "BTC/DEC", "open");
+            SharedExchange.admin(exchange, "status", "BTC/DEC", "open");
         }
 
         for (final FutureTask<Run> trader : traders) {
@@ -125,7 +126,6 @@ class SdksTest {
         }
     }
 
-    @Slow
     @Needs(Tool.GIT)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -146,7 +146,6 @@ class SdksTest {
                 .isEqualTo("cancelled\n");
     }
 
-    @Slow
     @Needs(Tool.GIT)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

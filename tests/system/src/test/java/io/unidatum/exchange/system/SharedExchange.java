@@ -1,5 +1,7 @@
 package io.unidatum.exchange.system;
 
+import io.unidatum.exchange.cli.running.RunningSettings;
+import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import java.io.IOException;
@@ -7,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,9 +22,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * healthy. Classes run in any order, so a test that asserts on a whole book creates its own market.
  */
 final class SharedExchange implements ParameterResolver {
-    /** The processes are too short-lived to benefit from the C2 compiler. */
-    private static final Map<String, String> QUICK_START = Map.of("EXCHANGE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-
     /** Holds the exchange, which keeps running until the last test has ended. */
     private static final class Whole implements AutoCloseable {
         private final Path folder;
@@ -29,8 +29,9 @@ final class SharedExchange implements ParameterResolver {
 
         Whole() {
             final Map<String, String> settings = new HashMap<>(RunningExchange.copies(1, 1, 2));
-            settings.putAll(QUICK_START);
+            settings.putAll(Launcher.QUICK_START);
             settings.put("PROOF_INTERVAL_S", "4");
+            settings.put("RESTART_MAX_BACKOFF_S", "1");
             try {
                 folder = TestFolders.create("system-tests");
             } catch (final IOException ex) {
@@ -54,9 +55,17 @@ final class SharedExchange implements ParameterResolver {
         }
     }
 
+    /** Runs {@code exchange admin} in this JVM, because a new one takes seconds, and returns its output. */
+    static String admin(final RunningExchange exchange, final String... words) {
+        final String[] arguments =
+                Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
+        final Map<String, String> settings = Map.of("DATA_DIR", exchange.dataFolder().toString());
+        return InProcessCommand.run(RunningSettings.add(SettingSource.load(settings, arguments)), 0, arguments);
+    }
+
     /** Creates a market with the rules of another, and returns once the gateway serves its book. */
     static void createMarket(final RunningExchange exchange, final int id, final String symbol, final String like) {
-        exchange.run(0, "admin", "create-instrument", Integer.toString(id), symbol, "--like", like);
+        admin(exchange, "create-instrument", Integer.toString(id), symbol, "--like", like);
         final String book = "/api/v1/market/" + symbol.replace('/', '-') + "/orderbook";
         Awaitility.await().until(() -> exchange.trader(1001).get(book).status() == 200);
     }

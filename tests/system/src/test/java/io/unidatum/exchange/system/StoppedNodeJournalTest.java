@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class StoppedNodeJournalTest {
     private Path folder;
 
     @Test
+    @Slow
     void shouldReadTheSameEventsFromTheFolderAsFromTheRunningNode() throws IOException {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
             cluster.bootstrap(2);

@@ -22,6 +22,7 @@ import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.driver.stream.WsConnection;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.net.URI;
 import java.nio.file.Path;
@@ -154,10 +155,11 @@ class WholeSystemTest {
     /** Uses a market whose quote asset is DEC, so that the rebate is paid in DEC. */
     @Test
     @Order(3)
+    @Slow
     void shouldSettleATransferToASubAccountAndARebate() throws Exception {
         SharedExchange.createMarket(exchange, 41, "ETH/DEC", "ETH/USD");
-        exchange.run(0, "admin", "market-fees", "ETH/DEC", "0", "-0.1%", "0.3%");
-        final String sub = exchange.run(0, "admin", "sub-account", "1095", "desk")
+        SharedExchange.admin(exchange, "market-fees", "ETH/DEC", "0", "-0.1%", "0.3%");
+        final String sub = SharedExchange.admin(exchange, "sub-account", "1095", "desk")
                 .replaceFirst("(?s).*Sub-account ([0-9]+) .*", "$1");
         final Trader master = exchange.trader(1095);
         final RestResponse transfer = master.post(
@@ -221,6 +223,7 @@ class WholeSystemTest {
 
     @Test
     @Order(4)
+    @Slow
     void shouldRunTheFirstProgramOfTheBinaryPortAsTyped(@TempDir final Path programs) throws Exception {
         FirstProgram.of("docs/developers/binary-api.md")
                 .with(

@@ -2,6 +2,7 @@ package io.unidatum.exchange.system.advisories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ class AdvisoryListTest {
     private static final Path ACCEPTED = Path.of("src/test/resources/accepted-advisories.tsv");
 
     @Test
+    @Slow
     void shouldUseNoVersionWithAKnownVulnerability() throws IOException {
         final Map<String, String> versions = ProductionLibraries.read();
         final List<Advisory> known =

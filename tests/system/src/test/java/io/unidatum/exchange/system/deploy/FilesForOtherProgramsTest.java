@@ -9,6 +9,7 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ class FilesForOtherProgramsTest {
 
     @Test
     @Needs({Tool.PROMTOOL, Tool.AMTOOL, Tool.JQ})
+    @Slow
     void shouldHaveRulesThatPassTheirCasesAndPanelsThatCanBeRead(@TempDir final Path folder)
             throws IOException, InterruptedException {
         final Path output = folder.resolve("output");

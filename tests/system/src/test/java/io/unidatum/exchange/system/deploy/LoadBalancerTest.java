@@ -40,7 +40,6 @@ class LoadBalancerTest {
     private static final int SESSIONS_PER_PORT = 4;
 
     private static TestCertificate original;
-    private static TestCertificate renewed;
 
     private final List<FakeGateway> gateways = new ArrayList<>();
     private final List<Socket> sockets = new ArrayList<>();
@@ -50,9 +49,8 @@ class LoadBalancerTest {
     private TestBalancer balancer;
 
     @BeforeAll
-    static void createCertificates(@TempDir final Path first, @TempDir final Path second) throws Exception {
-        original = TestCertificate.create(first);
-        renewed = TestCertificate.create(second);
+    static void createCertificate(@TempDir final Path folder) throws Exception {
+        original = TestCertificate.create(folder);
     }
 
     @BeforeEach
@@ -115,6 +113,7 @@ class LoadBalancerTest {
     }
 
     @Test
+    @Slow
     void shouldOpenSessionsOnlyAtHealthyGateways() throws IOException {
         for (final FakeGateway healthy : gateways.subList(0, 2)) {
             makeHealthyOnly(List.of(healthy));
@@ -126,6 +125,7 @@ class LoadBalancerTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAndAcceptSessionsWhileTheClusterHasNoLeader() throws Exception {
         final List<BalancedSession> sessions = openOnAllPorts(original);
 
@@ -138,6 +138,7 @@ class LoadBalancerTest {
     }
 
     @Test
+    @Slow
     void shouldAvoidASilentHostAndEndOnlyItsSessions() throws Exception {
         final FakeGateway lost = gateways.get(0);
         final Map<Boolean, List<BalancedSession>> isAtLostHost = openOnAllPorts(original).stream()
@@ -156,7 +157,9 @@ class LoadBalancerTest {
     }
 
     @Test
-    void shouldRenewTheCertificateWithoutAReloadOnceItsKeyMatches() throws IOException {
+    @Slow
+    void shouldRenewTheCertificateWithoutAReloadOnceItsKeyMatches(@TempDir final Path folder) throws Exception {
+        final TestCertificate renewed = TestCertificate.create(folder);
         final List<BalancedSession> sessions = openOnAllPorts(original);
 
         install(renewed.certFile(), original.keyFile());

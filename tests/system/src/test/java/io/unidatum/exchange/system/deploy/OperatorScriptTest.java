@@ -3,6 +3,8 @@ package io.unidatum.exchange.system.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.system.Launcher;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ class OperatorScriptTest {
         "config --markdown, NODE_HEAP_MB",
         "config --example, NODE_HEAP_MB"
     })
+    @Slow
     void shouldPrintHelpWithoutAnExchange(final String arguments, final String expected) throws Exception {
         final Result result = operator(arguments);
 
@@ -56,6 +59,7 @@ class OperatorScriptTest {
         command.addAll(List.of(arguments.split(" ")));
         final ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().putAll(Launcher.QUICK_START);
         builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
         builder.environment().put("DATA_DIR", folder.resolve("data").toString());
         final Path settings = Files.writeString(folder.resolve("settings"), "");
