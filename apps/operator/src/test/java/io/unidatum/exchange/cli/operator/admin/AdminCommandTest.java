@@ -8,6 +8,7 @@ import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -164,6 +165,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldCountAndAwaitAMassCancelThatTakesSeveralSlices() {
         final int orders = 20_001;
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the real restic against a repository in a local folder. */
 @Needs(Tool.RESTIC)
 class EncryptedCopiesTest {
+    private static final String PASSWORD = "a password";
+
 
     @TempDir
     private Path folder;
@@ -33,12 +35,12 @@ class EncryptedCopiesTest {
     @BeforeEach
     void setUp() throws IOException {
         repository = folder.resolve("repository");
-        password = Files.writeString(folder.resolve("password"), "a password\n");
+        password = Files.writeString(folder.resolve("password"), PASSWORD + "\n");
     }
 
     @Test
-    @Slow
     void shouldKeepTheNewestCopyAfterOneThatWasKilled() throws Exception {
+        new QuickRepository(PASSWORD).create(repository);
         add(1, "first");
         // This command takes the same lock as pruning, and holds it while it waits for a new password.
         final Process killed = start("key", "passwd");
@@ -56,13 +58,14 @@ class EncryptedCopiesTest {
 
     @Test
     void shouldReportAWrongPassword() throws Exception {
-        restic("init");
+        new QuickRepository(PASSWORD).create(repository);
         Files.writeString(password, "another");
 
         assertThatThrownBy(() -> add(1, "first")).hasMessageContaining("wrong password");
     }
 
     @Test
+    @Slow
     void shouldNotCreateANewRepositoryWhenEarlierCopiesAreMissing() throws Exception {
         add(1, "first");
         final Path elsewhere = Files.move(repository, folder.resolve("not-mounted"));
@@ -78,6 +81,7 @@ class EncryptedCopiesTest {
     @Test
     @Slow
     void shouldPruneBySpaceButKeepTheRehearsedAndTheNewestPair() throws Exception {
+        new QuickRepository(PASSWORD).create(repository);
         add(9, "rehearsed");
         Files.createFile(folder.resolve("rehearsed.rehearsed"));
         add(9, "older");

@@ -19,6 +19,7 @@ import io.unidatum.exchange.protocol.StateQuery.Cursor;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.protocol.TradingVolume;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ class StatePageTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, EncodingVersions.LASTING_STOPS, EncodingVersions.CAPACITY, EncodingVersions.GROUPS})
+    @Slow
     void shouldAgreeWithTheWholeViewAndChangeNothing(final int encodingVersion) {
         Property.tries(3).check(seeds(), seed -> {
             start(seed, encodingVersion);
