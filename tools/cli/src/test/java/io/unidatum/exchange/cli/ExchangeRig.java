@@ -64,7 +64,7 @@ public final class ExchangeRig implements AutoCloseable {
         environment.put("REST_PORT", Integer.toString(gateway.restPort()));
         environment.put("WS_PORT", Integer.toString(gateway.webSocketPort()));
         environment.put("DATA_DIR", folder.toString());
-        final CommandLine commandLine = ExchangeCommand.commandLine(SettingSource.load(environment));
+        final CommandLine commandLine = ExchangeCommand.commandLineFor(args, SettingSource.load(environment));
         final StringWriter out = new StringWriter();
         commandLine.setOut(new PrintWriter(out, true));
         commandLine.setErr(new PrintWriter(out, true));

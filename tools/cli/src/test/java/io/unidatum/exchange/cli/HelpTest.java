@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ class HelpTest {
     }
 
     @Test
+    @Slow
     void shouldShowTheSameUsageForACommandThatIsLoadedAlone() {
         final SettingSource source = SettingSource.load(Map.of());
         ExchangeCommand.commandLine(source).getSubcommands().forEach((name, command) -> {

@@ -2,10 +2,12 @@ package io.unidatum.exchange.benchmarks.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class PublicFlowTest {
     @Test
     void shouldAnswerTheNormalFlowWithThePublishedHash() throws NoSuchAlgorithmException {

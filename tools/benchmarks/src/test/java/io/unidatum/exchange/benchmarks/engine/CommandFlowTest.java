@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the generated flows have the intended mix, and the same effect in every form in which they are sent. */
+@Slow
 class CommandFlowTest {
     private static final int COMMANDS = 20_000;
     private static final long VALID_NS = 1_000_000;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.driver.FreePorts;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class EmbeddedServersTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,7 @@ class SupervisorTest {
     }
 
     @Test
+    @Slow
     void shouldWaitLongerEachTimeAProcessDies() {
         supervisor.start(spec("worker", 1, "exit 3", () -> false));
 
@@ -94,6 +96,7 @@ class SupervisorTest {
     }
 
     @Test
+    @Slow
     void shouldStopStepByStepAndKillUnresponsiveProcesses() throws Exception {
         final Path order = folder.resolve("order");
         supervisor.start(
@@ -118,6 +121,7 @@ class SupervisorTest {
     }
 
     @Test
+    @Slow
     void shouldStartAgainAndStopWithoutAListThatCanBeWritten() throws Exception {
         final Path gone = Files.createDirectory(folder.resolve("gone"));
         final PidFile list = PidFile.begin(gone.resolve("pids"));
