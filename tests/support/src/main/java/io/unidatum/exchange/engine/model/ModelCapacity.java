@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Models capacity limits. Usage is counted afresh for every check. */
 final class ModelCapacity {
@@ -109,27 +108,41 @@ final class ModelCapacity {
     }
 
     private long count(final Resource resource, final Predicate<ModelAccount> owners) {
-        return state.accounts.values().stream()
-                .filter(owners)
-                .mapToLong(account -> items(resource, account).count())
-                .sum();
+        long count = 0;
+        for (final ModelAccount account : state.accounts.values()) {
+            count += owners.test(account) ? items(resource, account) : 0;
+        }
+        return count;
     }
 
-    private Stream<?> items(final Resource resource, final ModelAccount account) {
+    private long items(final Resource resource, final ModelAccount account) {
         return switch (resource) {
-            case ORDERS -> state.orders.stream().filter(o -> o.account == account);
-            case ACCOUNTS -> Stream.of(account);
-            case BALANCES -> account.totals.values().stream().filter(total -> total.signum() != 0);
-            case POSITIONS -> state.instruments.keySet().stream().filter(id -> hasPosition(account, id));
-            case API_KEYS -> exchange.spending.keysOf(account);
+            case ORDERS -> matches(state.orders, o -> o.account == account);
+            case ACCOUNTS -> 1;
+            case BALANCES -> matches(account.totals.values(), total -> total.signum() != 0);
+            case POSITIONS -> matches(state.instruments.keySet(), id -> hasPosition(account, id));
+            case API_KEYS -> exchange.spending.keysOf(account).count();
             case SPENDING_LIMITS ->
                 exchange.spending
                         .keysOf(account)
-                        .flatMap(key -> exchange.spending.limits.getOrDefault(key, Map.of()).values().stream());
-            case CONNECTIONS -> account.connections.values().stream();
-            case WITHDRAWALS -> state.withdrawals.stream().filter(w -> w.isOpen && w.account == account);
+                        .mapToLong(key -> exchange.spending
+                                .limits
+                                .getOrDefault(key, Map.of())
+                                .size())
+                        .sum();
+            case CONNECTIONS -> account.connections.size();
+            case WITHDRAWALS -> matches(state.withdrawals, w -> w.isOpen && w.account == account);
             case REQUESTS, DEPOSIT_IDS -> throw new IllegalArgumentException(resource + " has no owner");
         };
+    }
+
+    /** Counts without a stream, whose set-up would cost more than these few items. */
+    private static <T> long matches(final Iterable<T> items, final Predicate<T> condition) {
+        long count = 0;
+        for (final T item : items) {
+            count += condition.test(item) ? 1 : 0;
+        }
+        return count;
     }
 
     private static boolean hasPosition(final ModelAccount account, final long instrument) {

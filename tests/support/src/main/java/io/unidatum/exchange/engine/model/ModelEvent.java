@@ -46,14 +46,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** A journal event, including its header. It is compared byte for byte and formatted by its SBE decoder. */
 public record ModelEvent(byte[] bytes) {
-    private static final Pattern KIND = Pattern.compile("\\[(\\w+)](?:.*\\breason=([A-Z_]+))?");
     private static final Map<Integer, Supplier<MessageDecoderFlyweight>> DECODERS = new HashMap<>();
 
     static {
@@ -108,8 +105,14 @@ public record ModelEvent(byte[] bytes) {
 
     /** The event's name, followed by the reason if it has one. */
     public String kind() {
-        final Matcher matcher = KIND.matcher(toString());
-        return matcher.find() ? matcher.group(1) + (matcher.group(2) == null ? "" : " " + matcher.group(2)) : "?";
+        final MessageDecoderFlyweight decoder = decoder();
+        if (decoder instanceof OrderCancelledDecoder cancelled) {
+            return "OrderCancelled " + cancelled.reason();
+        }
+        if (decoder instanceof OrderReducedDecoder reduced) {
+            return "OrderReduced " + reduced.reason();
+        }
+        return decoder == null ? "?" : decoder.getClass().getSimpleName().replace("Decoder", "");
     }
 
     @Override
@@ -124,19 +127,23 @@ public record ModelEvent(byte[] bytes) {
 
     @Override
     public String toString() {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(bytes), 0);
-        final Supplier<MessageDecoderFlyweight> decoder = DECODERS.get(header.templateId());
+        final MessageDecoderFlyweight decoder = decoder();
         if (decoder == null) {
-            return "event template " + header.templateId() + " " + Arrays.toString(bytes);
+            return "event template " + templateId() + " " + Arrays.toString(bytes);
         }
-        return decoder.get()
-                .wrap(
-                        new UnsafeBuffer(bytes),
-                        MessageHeaderDecoder.ENCODED_LENGTH,
-                        header.blockLength(),
-                        header.version())
-                .toString()
+        return decoder.toString()
                 .replaceAll("sbeTemplateId=\\d+\\|sbeSchemaId=\\d+\\|sbeSchemaVersion=\\d+\\|", "")
                 .replaceAll("origin=\\(requestIdHigh=(-?\\d+)\\|requestIdLow=(-?\\d+)\\|actor=(\\d+)\\)", "by $2");
+    }
+
+    /** Returns null if the template is unknown. */
+    private MessageDecoderFlyweight decoder() {
+        final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
+        final Supplier<MessageDecoderFlyweight> decoder = DECODERS.get(header.templateId());
+        return decoder == null
+                ? null
+                : decoder.get()
+                        .wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
     }
 }
