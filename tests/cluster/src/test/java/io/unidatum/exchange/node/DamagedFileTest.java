@@ -166,6 +166,7 @@ class DamagedFileTest {
                 .containsExactly(1);
 
         cluster.start(2);
+        cluster.skipStartupCanvass(1, 2);
         awaitBack(0);
         assertThat(cluster.node(0).health().toMap()).containsEntry("damaged", false);
         assertThat(cluster.dataDir(0).resolve("replaced")).doesNotExist();
@@ -211,6 +212,7 @@ class DamagedFileTest {
             new BackupRestore(backup).restore(cluster.dataDir(restored));
             cluster.start(restored);
         }
+        cluster.skipStartupCanvass((ahead + 1) % 3, (ahead + 2) % 3);
         cluster.awaitLeader();
 
         cluster.start(ahead);

@@ -1,18 +1,24 @@
 package io.unidatum.exchange.node;
 
+import static org.awaitility.Awaitility.await;
+
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.status.StreamCounter;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +29,17 @@ class EndedLogTest {
 
     /** The members whose service threads are paused. */
     private volatile IntPredicate held = memberId -> false;
+
+    /** A media driver keeps a dead leader's log for twice this time, which is 10 s by default. */
+    @BeforeEach
+    void shortenImageLiveness() {
+        System.setProperty(Configuration.IMAGE_LIVENESS_TIMEOUT_PROP_NAME, "4s");
+    }
+
+    @AfterEach
+    void restoreImageLiveness() {
+        System.clearProperty(Configuration.IMAGE_LIVENESS_TIMEOUT_PROP_NAME);
+    }
 
     @Test
     @Timeout(180)
@@ -56,7 +73,9 @@ class EndedLogTest {
             cluster.startAll();
             ExchangeTestCluster.await("the next leader", () -> cluster.isLeading(first) || cluster.isLeading(second));
             // A media driver lets subscribers join a dead leader's log for a few more seconds.
-            ExchangeTestCluster.await("the end of the log", () -> firstLog.containsAll(logs(cluster, waiting)));
+            await("the end of the log")
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> firstLog.containsAll(logs(cluster, waiting)));
             held = memberId -> false;
 
             cluster.awaitSameJournals();

@@ -12,6 +12,7 @@ import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Fills the journal quickly with mass quotes, each of which replaces a whole ladder of orders. Prices and quantities
@@ -24,6 +25,7 @@ final class JournalLoad implements AutoCloseable {
     private static final int REJECTED_LEVELS = 60;
     private static final long NO_INSTRUMENT = 99;
     private static final int WINDOW = 100;
+    private static final long PARK_NS = 200_000;
     private static final long MAX_LAG = 2 * 1024 * 1024;
 
     private final SplittableRandom random = new SplittableRandom(1);
@@ -43,12 +45,7 @@ final class JournalLoad implements AutoCloseable {
      */
     void quote() {
         for (int i = 0; i < WINDOW; i++) {
-            final TestCommands.Command ladder =
-                    TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, LEVELS, this::randomLevel);
-            while (!gateway.offer(ladder)) {
-                gateway.poll();
-            }
-            gateway.poll();
+            offer(TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, LEVELS, this::randomLevel));
         }
         accept(gateway, TestCommands.massQuote(FIRST_ACCOUNT, DEC_USD, Side.BUY, ONE, 90 * ONE, CENT, 0));
         adapter.poll();
@@ -59,13 +56,18 @@ final class JournalLoad implements AutoCloseable {
     void sendRejected() {
         for (int i = 0; i < WINDOW; i++) {
             final long price = (90 + sent++ % 2) * ONE;
-            while (!gateway.offer(TestCommands.massQuote(
-                    FIRST_ACCOUNT, NO_INSTRUMENT, Side.BUY, ONE, price, CENT, REJECTED_LEVELS))) {
-                gateway.poll();
-            }
-            gateway.poll();
+            offer(TestCommands.massQuote(FIRST_ACCOUNT, NO_INSTRUMENT, Side.BUY, ONE, price, CENT, REJECTED_LEVELS));
         }
         awaitFollowers();
+    }
+
+    /** Parks under back pressure, because the nodes need the cores to relieve it. */
+    private void offer(final TestCommands.Command command) {
+        while (!gateway.offer(command)) {
+            gateway.poll();
+            LockSupport.parkNanos(PARK_NS);
+        }
+        gateway.poll();
     }
 
     /**
