@@ -8,12 +8,14 @@ import io.unidatum.exchange.engine.fixture.Histories;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.RandomStep;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the same log gives the same frames, responses and state, with or without an intermediate snapshot. */
+@Slow
 class DeterminismTest {
     @Test
     void shouldGoOnFromASnapshotAsIfItHadNeverStopped() {

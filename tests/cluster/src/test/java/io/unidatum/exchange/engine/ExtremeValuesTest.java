@@ -59,6 +59,7 @@ class ExtremeValuesTest {
 
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
+    @Slow
     void shouldSurviveRandomMutations(final SampleCommands sample) {
         final Random random = new Random(sample.ordinal());
         for (int i = 0; i < 300; i++) {

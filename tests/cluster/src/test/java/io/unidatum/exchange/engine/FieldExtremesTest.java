@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Puts boundary values and invalid characters in every field of every trading command. The response must match the
  * reference model's, and a rejected command must change nothing.
  */
+@Slow
 class FieldExtremesTest {
     private static final long[] EXTREMES = {
         0,

@@ -25,6 +25,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * Runs random histories of quotes, batches, limits, connections, timers, kill switches and session closes. The
  * invariants must hold after each step, and an engine restored at any point must write the same frames.
  */
+@Slow
 class ProtectionHistoryTest {
     private static final int STEPS = 250;
     private static final int FIRST_ACCOUNT = 1001;

@@ -12,6 +12,7 @@ import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
@@ -20,14 +21,18 @@ import org.junit.jupiter.api.Test;
 /** Checks that the state machine matches the reference model exactly for random commands. */
 class StateMachineModelTest {
     @Test
-    void shouldDoWhatTheModelDoes() {
-        Property.tries(80).check(histories(), history -> {
-            final ModelledExchange exchange = new ModelledExchange();
-            history.forEach(exchange::step);
-        });
+    void shouldDoWhatTheModelDoesInAShortRun() {
+        Property.tries(10).check(histories(), StateMachineModelTest::compare);
     }
 
     @Test
+    @Slow
+    void shouldDoWhatTheModelDoes() {
+        Property.tries(70).check(histories(), StateMachineModelTest::compare);
+    }
+
+    @Test
+    @Slow
     void shouldDoWhatTheModelDoesBeforeVersion2IsSwitchedOn() {
         Property.tries(20).check(histories(), history -> {
             final ModelledExchange exchange = new ModelledExchange(1);
@@ -36,6 +41,7 @@ class StateMachineModelTest {
     }
 
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesBeforeVersion3IsSwitchedOn() {
         Property.tries(20).check(histories(), history -> {
             final ModelledExchange exchange = new ModelledExchange(2);
@@ -44,6 +50,7 @@ class StateMachineModelTest {
     }
 
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn() {
         Property.tries(10).check(inputs -> {
             final List<RandomStep> before = inputs.draw("before", histories());
@@ -57,6 +64,7 @@ class StateMachineModelTest {
     }
 
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater() {
         Property.tries(10).check(inputs -> {
             final List<RandomStep> before = inputs.draw("before", histories());
@@ -74,6 +82,7 @@ class StateMachineModelTest {
 
     /** A node that has restarted from a snapshot without public ids must arrive at the same ones. */
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesWhenPublicIdsAndVisibleAuctionsAreSwitchedOn() {
         Property.tries(10).check(inputs -> {
             final ModelledExchange exchange = new ModelledExchange(EncodingVersions.CAPACITY);
@@ -94,6 +103,7 @@ class StateMachineModelTest {
      * partway through must make the same decisions.
      */
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesAtItsCapacity() {
         Property.tries(30).check(inputs -> {
             final ModelledExchange exchange = new ModelledExchange(EncodingVersions.LASTING_STOPS);
@@ -118,6 +128,7 @@ class StateMachineModelTest {
 
     /** Slices are tiny here, so that most mass cancels and expiries leave purges for the later steps to meet. */
     @Test
+    @Slow
     void shouldDoWhatTheModelDoesWhileMarketsArePurged() {
         Property.tries(40).check(inputs -> {
             final int sliceSize = inputs.draw("slice", integers(1, 3));
@@ -155,6 +166,11 @@ class StateMachineModelTest {
         exchange.step(new RandomStep(RandomStep.Kind.END_WITHDRAWAL, 0, 1, true, 3, 0, 0, 0));
         exchange.step(new RandomStep(RandomStep.Kind.WITHDRAW, 0, 1, true, 0, 0, 1, 0));
         assertThat(exchange.seen).containsEntry("WithdrawalRequested", 17L);
+    }
+
+    private static void compare(final List<RandomStep> history) {
+        final ModelledExchange exchange = new ModelledExchange();
+        history.forEach(exchange::step);
     }
 
     private static Generator<List<RandomStep>> histories() {

@@ -14,6 +14,7 @@ import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusDecoder;
 import io.unidatum.exchange.sbe.order.SetMarketFeesDecoder;
+import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the random histories used to test journal readers cover every kind of event. */
+@Slow
 class RandomHistoryTest {
     private static final int COMMANDS = 12_000;
 

@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -149,6 +150,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldEndBeforeTheFirstSectorThatAPowerCutHasLost() throws IOException {
         final List<Long> ends = record(60);
         final Path segment = segment(fixture.killAndCopy());
@@ -262,6 +264,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldFindEveryFlippedBitInTheLengthFlagsAndTypeOfAFrame() throws IOException {
         final List<Long> ends = record(10);
         final Path segment = segment(fixture.killAndCopy());
@@ -292,6 +295,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldFindEveryFlippedBitInTheCatalogsDescriptionOfTheLog() throws IOException {
         final long end = record(10).get(9);
         final Path segment = segment(fixture.killAndCopy());

@@ -17,6 +17,7 @@ import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,7 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupTest {
     private static final long ONE = 100_000_000L;
-    private static final int SEGMENT = 16 * 1024 * 1024;
     private static ExchangeTestCluster cluster;
 
     @TempDir
@@ -57,11 +57,7 @@ class BackupTest {
 
     @BeforeAll
     static void launch() {
-        // Use small segments, because each backup copies and hashes them whole.
-        cluster = ExchangeTestCluster.launch(3, ctx -> {
-            ctx.archiveSegmentLength = SEGMENT;
-            ctx.logTermLength = 256 * 1024;
-        });
+        cluster = ExchangeTestCluster.launch(3, ctx -> ctx.logTermLength = 256 * 1024);
         cluster.bootstrap(2);
     }
 
@@ -72,6 +68,7 @@ class BackupTest {
 
     @Test
     @Order(1)
+    @Slow
     void shouldBackUpWithoutASnapshotWhileOrdersArrive() throws Exception {
         final AtomicBoolean isOver = new AtomicBoolean();
         final Thread load = new Thread(() -> {
@@ -93,6 +90,7 @@ class BackupTest {
 
     @Test
     @Order(2)
+    @Slow
     void shouldDetectAFaultyBackup() throws IOException {
         final Path folder = backup().take();
         final BackupRestore restore = new BackupRestore(folder);
@@ -111,6 +109,7 @@ class BackupTest {
 
     @Test
     @Order(3)
+    @Slow
     void shouldKeepTheNewestBackups() throws IOException {
         final Path newest = backup().take();
         assertThat(NodeBackup.list(directory)).hasSizeGreaterThan(1);
@@ -120,6 +119,7 @@ class BackupTest {
 
     @Test
     @Order(4)
+    @Slow
     void shouldLeaveABackupAloneThatIsStillBeingMade() {
         final AtomicReference<Throwable> second = new AtomicReference<>();
         final Path first = new NodeBackup(
@@ -196,6 +196,7 @@ class BackupTest {
 
     @Test
     @Order(7)
+    @Slow
     void shouldFailIfNoNodeResponds() {
         cluster.stopAll();
         assertThatThrownBy(() -> backup().take()).hasMessageContaining("no leader with a majority answers");

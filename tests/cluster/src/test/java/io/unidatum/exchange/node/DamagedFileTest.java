@@ -81,6 +81,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldKeepItsOldDataAndWaitUntilThereIsRoomForACopy() throws IOException {
         launch(3);
         final int damaged = (cluster.awaitLeader() + 1) % 3;
@@ -124,6 +125,7 @@ class DamagedFileTest {
     }
 
     @Test
+    @Slow
     void shouldRecomputeJournalFramesAfterTheSnapshotThatAPowerCutHasLost() throws IOException {
         cluster = ExchangeTestCluster.launch(1, ctx -> ctx.fileSyncLevel = 1);
         cluster.bootstrap(1);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * disk is full.
  */
 @Timeout(300)
+@Slow
 class HousekeepingTest {
     private static final long ONE = 100_000_000L;
     private static final long MIB = 1024 * 1024;
@@ -64,7 +65,6 @@ class HousekeepingTest {
     }
 
     @Test
-    @Slow
     void shouldKeepTheDiskBoundedWhileConsumersAcknowledge() {
         long most = 0;
         try (JournalLoad load = new JournalLoad(cluster)) {
@@ -129,7 +129,6 @@ class HousekeepingTest {
     }
 
     @Test
-    @Slow
     void shouldReportThatAMemberCannotCatchUpAfterALongAbsence() {
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a backup shares unchanged files with the previous one, but only if it can trust them. */
 @Timeout(300)
+@Slow
 class IncrementalBackupTest {
     private static final int SEGMENT = 16 * 1024 * 1024;
     private static final String FIRST_JOURNAL_SEGMENT = "archive/0-0.rec" + BackupCipher.SUFFIX;
@@ -66,7 +67,6 @@ class IncrementalBackupTest {
     }
 
     @Test
-    @Slow
     void shouldContinueFromAnotherMemberAndDropTrimmedSegments() throws IOException {
         launch(3);
         fillJournalTo(SEGMENT);
@@ -109,7 +109,6 @@ class IncrementalBackupTest {
     }
 
     @Test
-    @Slow
     void shouldShareNothingWithAnotherHistoryOrWithDamagedFiles() throws IOException {
         launch(1);
         fillJournalTo(SEGMENT);

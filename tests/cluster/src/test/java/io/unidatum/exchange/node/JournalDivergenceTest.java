@@ -16,6 +16,7 @@ import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -56,6 +57,7 @@ class JournalDivergenceTest {
     }
 
     @Test
+    @Slow
     void shouldKeepFramesThatTheLogDoesNotGiveUntilTheLossIsAccepted() throws Exception {
         cluster.stop(0);
         final TestJournal.Frame last = journal.get(journal.size() - 1);
@@ -97,6 +99,7 @@ class JournalDivergenceTest {
     }
 
     @Test
+    @Slow
     void shouldStopWhereTheJournalEndsBeforeTheSnapshot() throws Exception {
         cluster.takeSnapshot();
         cluster.stop(0);

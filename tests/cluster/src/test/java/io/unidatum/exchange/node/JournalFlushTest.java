@@ -8,6 +8,7 @@ import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** At sync level 1 the journal is flushed for snapshots. A restart must tolerate any loss of the unflushed part. */
+@Slow
 class JournalFlushTest {
     private static final int SEGMENT = JournalLayout.TERM_LENGTH;
     private static final int LARGE = 8_000;

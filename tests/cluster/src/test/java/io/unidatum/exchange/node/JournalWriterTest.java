@@ -10,6 +10,7 @@ import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +95,7 @@ class JournalWriterTest {
     }
 
     @Test
+    @Slow
     void shouldKeepPositionsOverTheEndOfATermAndARestart() throws IOException {
         final int perTerm = JournalLayout.TERM_LENGTH / 8_000;
         final JournalWriter first = fixture.openAtStart();
@@ -133,6 +135,7 @@ class JournalWriterTest {
     }
 
     @Test
+    @Slow
     void shouldAnswerTheArchiveAlsoWhileItPublishes() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         frames.make(writer, 1);
@@ -173,6 +176,7 @@ class JournalWriterTest {
     }
 
     @Test
+    @Slow
     void shouldDropPaddingThatWasRecordedWithoutItsFrame() throws IOException {
         final JournalWriter first = fixture.openAtStart();
         final int length = 8_000;

@@ -8,6 +8,7 @@ import io.aeron.cluster.client.ClusterException;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,7 @@ class LeaderLossTest {
      * entries.
      */
     @Test
+    @Slow
     void shouldElectAgainBeforeAMemberTakesPartThatHasVotedInALaterTerm() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
             cluster.bootstrap(1);
@@ -74,6 +76,7 @@ class LeaderLossTest {
     }
 
     @Test
+    @Slow
     void shouldEndAConnectAttemptThatAnElectionInterrupts() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3);
                 TestSession session = cluster.session(cluster.gatewayKey(), signature -> {

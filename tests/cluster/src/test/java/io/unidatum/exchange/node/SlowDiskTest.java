@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Delays every log and journal write on one node. Orders must still be accepted, with no election and no data loss. */
 @Timeout(120)
+@Slow
 class SlowDiskTest {
     private static final int NONE = -1;
     private static final int ORDERS = 50;
@@ -50,7 +51,6 @@ class SlowDiskTest {
     }
 
     @Test
-    @Slow
     void shouldTradeOnWhenTheLeadersDiskIsSlow() {
         tradeWithSlowDiskOf(cluster.awaitLeader());
     }

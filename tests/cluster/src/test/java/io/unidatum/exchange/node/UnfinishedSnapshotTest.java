@@ -50,6 +50,7 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
+    @Slow
     void shouldTradeAndSurviveTheLossOfTheLeader() {
         launch(3);
         cluster.beginHeldSnapshot(0, 1, 2);
@@ -112,7 +113,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldBeIgnoredByTrimmingBackupsAndTheStandby(@TempDir final Path backups) throws IOException {
         launch(1);
         cluster.takeSnapshot();

@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.fixture.Steps;
 import io.unidatum.exchange.protocol.CommandGroupWriter;
 import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generators;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Compares the state machine with the reference model on groups that random histories do not produce. */
+@Slow
 class GroupModelTest {
     @Test
     void shouldAgreeOnGroupsThatFillSeveralFrames() {

@@ -9,6 +9,7 @@ import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.engine.fixture.RandomStep.Kind;
 import io.unidatum.exchange.engine.fixture.Steps;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks {@code StopLossInvariant} over random histories in which exit orders, halts and auctions are frequent. */
+@Slow
 class StopLossHistoryTest {
     private static final int LENGTH = 200;
     private static final int STEPS_PER_SNAPSHOT = 20;

@@ -9,6 +9,7 @@ import io.unidatum.exchange.engine.fixture.Histories;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.RandomStep;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
@@ -22,6 +23,7 @@ class LookaheadTest {
     private static final int[] LENGTHS = {Integer.MIN_VALUE, -1, 0, 1, 7, 8, 55, 56, 57, 100, 170, Integer.MAX_VALUE};
 
     @Test
+    @Slow
     void shouldDoTheSameWithHintsThatComeTrue() {
         Property.tries(30).check(inputs -> {
             final List<RandomStep> history = inputs.draw("history", histories());
@@ -47,6 +49,7 @@ class LookaheadTest {
     }
 
     @Test
+    @Slow
     void shouldDoTheSameWithHintsThatDoNot() {
         Property.tries(30).check(inputs -> {
             final List<RandomStep> history = inputs.draw("history", histories());

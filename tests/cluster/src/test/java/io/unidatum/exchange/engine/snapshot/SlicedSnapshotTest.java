@@ -18,6 +18,7 @@ import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -35,6 +36,7 @@ class SlicedSnapshotTest {
     private static final KeyedSnapshotSink DISCARD = (key, buffer, offset, length) -> {};
 
     @Test
+    @Slow
     void shouldNotDependOnHowSlicesCommandsAndElectionsInterleave() {
         Property.tries(4).check(seeds(), seed -> {
             final Random random = new Random(seed);
@@ -45,6 +47,7 @@ class SlicedSnapshotTest {
     }
 
     @Test
+    @Slow
     void shouldKeepItsVersionWhileLaterOnesAreSwitchedOn() {
         Property.tries(2).check(seeds(), seed -> {
             final Random random = new Random(seed);

@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,6 +49,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseAnyDamagedByte() {
         final List<byte[]> messages = exchange.snapshot();
         for (int i = 0; i < messages.size(); i++) {

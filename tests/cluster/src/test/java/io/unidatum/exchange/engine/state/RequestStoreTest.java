@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Compares the store's contents and expiry with a reference model, including after a restore. */
+@Slow
 class RequestStoreTest {
     private static final long MILLISECOND = 1_000_000L;
     private static final int CAPACITY = 64;

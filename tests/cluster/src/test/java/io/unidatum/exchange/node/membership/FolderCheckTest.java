@@ -8,6 +8,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Damages the folder of a real node that has been through two terms and a snapshot. */
 @Timeout(120)
+@Slow
 class FolderCheckTest {
     private static final int SECTOR = 512;
 

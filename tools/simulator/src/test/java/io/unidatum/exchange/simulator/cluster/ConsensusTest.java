@@ -2,9 +2,11 @@ package io.unidatum.exchange.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.testing.Slow;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -52,6 +54,7 @@ class ConsensusTest {
     }
 
     @Test
+    @Slow
     void shouldKeepExecutedEntriesOnlyThroughTheSecondDefenceWhenTheFirstFails() throws Exception {
         assertThat((String) run("flipped-term", 3, 1, "check-recording-log").get("violation"))
                 .contains("refuses to discard");
@@ -74,10 +77,11 @@ class ConsensusTest {
     void shouldRepeatASearchRunExactlyInAnotherJvm() throws Exception {
         final Trial trial = new Trial(Trial.SEARCH, 3, 2, "");
         try (Worker worker = new Worker()) {
-            assertThat(worker.run(trial, folder.resolve("worker.log")))
-                    .doesNotContainKey("violation")
-                    .containsEntry(
-                            "hash", trial.simulate(folder.resolve("nodes.log")).get("hash"));
+            final CompletableFuture<Map<String, Object>> there = CompletableFuture.supplyAsync(
+                    () -> Unchecked.get(() -> worker.run(trial, folder.resolve("worker.log"))));
+            final Map<String, Object> here = trial.simulate(folder.resolve("nodes.log"));
+
+            assertThat(there.get()).doesNotContainKey("violation").containsEntry("hash", here.get("hash"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that cannot write its log commits nothing but still sends heartbeats, so it must give up its role. */
+@Slow
 class HangingDiskTest {
     @Test
     void shouldReplaceALeaderWhoseLogCannotBeWritten(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)

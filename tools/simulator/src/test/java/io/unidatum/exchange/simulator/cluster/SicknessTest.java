@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.simulator.world.Obstacle;
+import io.unidatum.exchange.testing.Slow;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the simulator itself: its faults must take effect, and its checks must be able to fail. */
+@Slow
 class SicknessTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;

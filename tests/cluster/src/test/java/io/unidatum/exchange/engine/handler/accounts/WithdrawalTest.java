@@ -24,6 +24,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -189,6 +190,7 @@ class WithdrawalTest {
     }
 
     @Test
+    @Slow
     void shouldAllowAtMost65536OpenInTotal() {
         final int accounts = 65_536 / 16;
         for (long account = 2000; account <= 2000 + accounts; account++) {
