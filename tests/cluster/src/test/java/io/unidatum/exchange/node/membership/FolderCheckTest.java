@@ -14,6 +14,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,9 @@ class FolderCheckTest {
 
     @BeforeEach
     void runANode() {
-        cluster = ExchangeTestCluster.launch(1);
+        // A node that stops waits for up to a fifth of this interval.
+        cluster =
+                ExchangeTestCluster.launch(1, ctx -> ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100));
         cluster.bootstrap(1);
         cluster.takeSnapshot();
         cluster.stop(0);
