@@ -1,8 +1,11 @@
 package io.unidatum.exchange.gateway.settings;
 
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
@@ -18,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Gives a running server a new certificate when its files change. Open connections are not affected, and the server
  * keeps its certificate while the files are unusable, for example because only one of them has been replaced so far.
  */
-final class CertificateRenewal {
+final class CertificateRenewal implements Closeable {
     private static final Logger LOGGER = LoggerFactory.getLogger(CertificateRenewal.class);
     private static final long INTERVAL_MS = 2_000;
 
@@ -28,7 +31,7 @@ final class CertificateRenewal {
     private final Function<ServerSSLOptions, Future<Boolean>> update;
     private volatile List<Buffer> loaded;
     private volatile String problem = "";
-    private Future<Boolean> lastCheck = Future.succeededFuture();
+    private volatile Future<Boolean> lastCheck = Future.succeededFuture();
 
     CertificateRenewal(
             final Vertx vertx,
@@ -44,6 +47,13 @@ final class CertificateRenewal {
     /** Checks the files periodically, until the calling verticle is undeployed or Vert.x is closed. */
     void schedule() {
         vertx.setPeriodic(INTERVAL_MS, timer -> checkUnlessBusy());
+        ((ContextInternal) vertx.getOrCreateContext()).closeFuture().add(this);
+    }
+
+    /** Waits for a running check, whose worker would fail if it found the event loop terminated. */
+    @Override
+    public void close(final Completable<Void> completion) {
+        lastCheck.onComplete(result -> completion.succeed());
     }
 
     private void checkUnlessBusy() {

@@ -97,7 +97,8 @@ public final class FeedSubscriber implements Agent {
         if (aeron != null && !aeron.isClosed()) {
             return true;
         }
-        if (nowNs - nextAttemptNs < 0) {
+        // An interrupt means that the gateway is closing, and would make the attempt fail.
+        if (nowNs - nextAttemptNs < 0 || Thread.currentThread().isInterrupted()) {
             return false;
         }
         nextAttemptNs = nowNs + RETRY_NS;
