@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Speaks the served traders' schema with a gateway, and builds and runs the example market makers by the manual. */
+@Slow
 class TraderSchemaTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(97);
@@ -98,7 +99,6 @@ class TraderSchemaTest {
     }
 
     @Test
-    @Slow
     void shouldGenerateJavaThatCompiles() throws IOException, InterruptedException {
         provideSbeTool();
 
@@ -110,7 +110,6 @@ class TraderSchemaTest {
     }
 
     @Test
-    @Slow
     @Needs(Tool.CXX)
     void shouldMakeAMarketInCpp() throws IOException, InterruptedException {
         provideSbeTool();
@@ -120,7 +119,6 @@ class TraderSchemaTest {
     }
 
     @Test
-    @Slow
     @Needs(Tool.PYTHON)
     void shouldMakeAMarketInPython() throws IOException, InterruptedException {
         shell(commandsOfManual("In Python"));

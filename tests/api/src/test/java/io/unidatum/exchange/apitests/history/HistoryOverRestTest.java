@@ -77,6 +77,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldNeitherLoseNorRepeatRowsBetweenPagesDuringTrading() {
         final List<String> trades = new ArrayList<>();
         final List<String> fills = new ArrayList<>();

@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.testing.Repository;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.webhooks.SenderContext;
 import io.unidatum.exchange.webhooks.WebhookSender;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Replays each API guide as a {@link Transcript}. The guides show the quick start's accounts and markets, so they get
  * an exchange of their own. The REST guide runs first because it shows balances and history.
  */
+@Slow
 class ManualExamplesTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final long ONE = 100_000_000L;
