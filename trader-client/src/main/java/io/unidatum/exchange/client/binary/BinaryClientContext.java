@@ -29,6 +29,7 @@ public final class BinaryClientContext {
     private int connectTimeoutMs = 2_000;
     private long minBackOffNs = TimeUnit.MILLISECONDS.toNanos(20);
     private long maxBackOffNs = TimeUnit.SECONDS.toNanos(1);
+    private long stalePatienceNs = TimeUnit.SECONDS.toNanos(1);
     private String name = "binary-client";
 
     /**
@@ -228,6 +229,19 @@ public final class BinaryClientContext {
     public BinaryClientContext backOff(final long minNs, final long maxNs) {
         minBackOffNs = minNs;
         maxBackOffNs = maxNs;
+        return this;
+    }
+
+    /**
+     * How long a gateway may be stale before the client looks for another, in ns. This lets an ordinary election pass,
+     * or else gives the other gateways time to notice it and refuse the logon. Only tests change it.
+     */
+    long stalePatienceNs() {
+        return stalePatienceNs;
+    }
+
+    BinaryClientContext stalePatienceNs(final long patienceNs) {
+        stalePatienceNs = patienceNs;
         return this;
     }
 

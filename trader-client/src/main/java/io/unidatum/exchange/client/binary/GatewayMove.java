@@ -1,7 +1,6 @@
 package io.unidatum.exchange.client.binary;
 
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -13,9 +12,6 @@ import java.util.function.LongSupplier;
  * <p>The current address has its turn too, because a load balancer may pass a new connection to another gateway.
  */
 final class GatewayMove {
-    /** Lets an ordinary election pass, or else gives the other gateways time to notice it and refuse the logon. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
-
     private final BinaryClientContext ctx;
     private final Connector connector;
     private final Wire current;
@@ -75,8 +71,8 @@ final class GatewayMove {
         while (!isEnded && successor == null) {
             if (!isStale) {
                 LockSupport.park();
-            } else if (System.nanoTime() - staleSinceNs < PATIENCE_NS) {
-                LockSupport.parkNanos(staleSinceNs + PATIENCE_NS - System.nanoTime());
+            } else if (System.nanoTime() - staleSinceNs < ctx.stalePatienceNs()) {
+                LockSupport.parkNanos(staleSinceNs + ctx.stalePatienceNs() - System.nanoTime());
             } else if (!tryNextGateway() && ++failed % ctx.gateways().size() == 0 && !isEnded) {
                 LockSupport.parkNanos(ctx.maxBackOffNs());
             }

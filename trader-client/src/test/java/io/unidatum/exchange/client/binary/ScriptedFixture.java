@@ -37,6 +37,7 @@ abstract class ScriptedFixture {
                 .heartbeatIntervalMs(60_000)
                 .connectTimeoutMs(30_000)
                 .backOff(1, TimeUnit.MILLISECONDS.toNanos(1))
+                .stalePatienceNs(TimeUnit.MILLISECONDS.toNanos(100))
                 .eventListener(heard));
     }
 
