@@ -242,10 +242,7 @@ class ReconcilerTest {
         assertFound(complete(), "event 1 DEC", 0, 1);
         tamper("UPDATE ledger_entries SET amount = 6 WHERE sequence = 7 AND entry = 1");
         assertFound(
-                new Reconciler(this::page, pool, client, List.of()).run(false, false),
-                "account 1002 DEC",
-                396,
-                395);
+                new Reconciler(this::page, pool, client, List.of()).run(false, false), "account 1002 DEC", 396, 395);
     }
 
     @Test

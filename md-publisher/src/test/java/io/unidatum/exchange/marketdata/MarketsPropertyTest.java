@@ -110,8 +110,10 @@ class MarketsPropertyTest {
             final PublishedMarket market = markets.market(i);
             assertThat(market.sequence()).isEqualTo(engine.book(i).sequence());
             assertThat(market.status()).isEqualTo(engine.book(i).status());
-            assertThat(levels(market.bids())).containsExactlyEntriesOf(engine.book(i).bids());
-            assertThat(levels(market.asks())).containsExactlyEntriesOf(engine.book(i).asks());
+            assertThat(levels(market.bids()))
+                    .containsExactlyEntriesOf(engine.book(i).bids());
+            assertThat(levels(market.asks()))
+                    .containsExactlyEntriesOf(engine.book(i).asks());
         }
     }
 

@@ -99,7 +99,8 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldBackUpANewPrimaryBeforeItsFirstCheckpointHasEnded(@TempDir(factory = InMemory.class) final Path site) throws Exception {
+    void shouldBackUpANewPrimaryBeforeItsFirstCheckpointHasEnded(@TempDir(factory = InMemory.class) final Path site)
+            throws Exception {
         try (BackedUpExchange other = new BackedUpExchange(site)) {
             other.backUp();
             // The checkpoint that follows a promotion spreads the writes of these pages over minutes.
@@ -132,7 +133,8 @@ class BackupFaultsTest {
     }
 
     @Test
-    void shouldRegisterANewDatabaseThatIsAlreadyTryingToArchive(@TempDir(factory = InMemory.class) final Path site) throws Exception {
+    void shouldRegisterANewDatabaseThatIsAlreadyTryingToArchive(@TempDir(factory = InMemory.class) final Path site)
+            throws Exception {
         try (BackedUpExchange other = new BackedUpExchange(site)) {
             holdArchiveLock(site, "sleep 4");
             final Path first = other.backUp();

@@ -28,8 +28,8 @@ class LintScriptTest {
 
     @BeforeEach
     void createCheckout() throws IOException {
-        for (final String name : List.of(
-                ".ci/public-api", ".ci/eslint.config.js", ".ci/untyped-modules", "checkstyle.xml", "pom.xml")) {
+        for (final String name :
+                List.of(".ci/public-api", ".ci/eslint.config.js", ".ci/untyped-modules", "checkstyle.xml", "pom.xml")) {
             write(name, "");
         }
         Files.copy(Repository.file(".ci/lint"), root.resolve(".ci/lint"), StandardCopyOption.COPY_ATTRIBUTES);

@@ -59,7 +59,8 @@ final class SharedExchange implements ParameterResolver {
     static String admin(final RunningExchange exchange, final String... words) {
         final String[] arguments =
                 Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
-        final Map<String, String> settings = Map.of("DATA_DIR", exchange.dataFolder().toString());
+        final Map<String, String> settings =
+                Map.of("DATA_DIR", exchange.dataFolder().toString());
         return InProcessCommand.run(RunningSettings.add(SettingSource.load(settings, arguments)), 0, arguments);
     }
 

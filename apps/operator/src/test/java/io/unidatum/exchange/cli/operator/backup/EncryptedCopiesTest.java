@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedCopiesTest {
     private static final String PASSWORD = "a password";
 
-
     @TempDir
     private Path folder;
 
