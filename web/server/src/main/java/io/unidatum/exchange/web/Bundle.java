@@ -19,12 +19,9 @@ import java.util.regex.Pattern;
  * rejected.
  */
 final class Bundle {
-    // These look back for the start of the line, because a pattern that begins with a literal is found much faster.
-    private static final Pattern IMPORT = Pattern.compile("(?m)import (?<=^import )\\{([^}]*)} from '([^']+)';$");
-    private static final Pattern EXPORT =
-            Pattern.compile("(?m)export (?<=^export )((?:const|class|(?:async )?function) (\\w+))");
-    private static final Pattern UNKNOWN = Pattern.compile("(?m)port (?<=^(import|export) )(.*)");
-
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{([^}]*)} from '([^']+)';$");
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export ((?:const|class|(?:async )?function) (\\w+))");
+    private static final Pattern UNKNOWN = Pattern.compile("(?m)^(import|export) .*");
     private static final Pattern STYLE_IMPORT = Pattern.compile("(?m)^@import \"([^\"]+)\";$");
 
     private final UnaryOperator<String> source;
@@ -68,7 +65,7 @@ final class Bundle {
         final String body = EXPORT.matcher(imported).replaceAll("$1");
         final Matcher unknown = UNKNOWN.matcher(body);
         if (unknown.find()) {
-            throw new IllegalStateException(name + " cannot be bundled: " + unknown.group(1) + " " + unknown.group(2));
+            throw new IllegalStateException(name + " cannot be bundled: " + unknown.group());
         }
         return body;
     }
