@@ -21,7 +21,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests transfers between the exchange's own addresses, and their reconciliation. */
-@Slow
 class HotWalletsTest extends PayingHarness {
     @Test
     void shouldSweepDepositsAndMoveTheExcessToColdStorage() throws Exception {
@@ -40,6 +39,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     /** With high gas prices, the unused fee exceeds the minimum deposit. It must not be swept repeatedly. */
+    @Slow
     @Test
     void shouldSweepEtherAndTokensOfOneAddressWhileGasIsDear() throws Exception {
         settings = NetworkFile.parse(
@@ -61,6 +61,7 @@ class HotWalletsTest extends PayingHarness {
                 .isEqualTo("0x2");
     }
 
+    @Slow
     @Test
     void shouldNotMoveFundsToColdStorageThatAWithdrawalNeeds() throws Exception {
         withdraw(ETH, 75 * ONE, OUTSIDE);
@@ -71,6 +72,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     /** Simulates a fee-on-transfer or rebasing token. */
+    @Slow
     @Test
     void shouldDetectATokenBalanceBelowTheSumOfItsEvents() throws Exception {
         anvil.call(
@@ -79,6 +81,7 @@ class HotWalletsTest extends PayingHarness {
         assertThat(reconcile(false).text()).contains("DIFFERENCE networks", "USD on ethereum", "missing 1\n");
     }
 
+    @Slow
     @Test
     void shouldSweepOthersWhileAnAddressIsFrozen() throws Exception {
         anvil.mint(address(ALICE), BigInteger.valueOf(5_000_000));
@@ -93,6 +96,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     /** Neither wallet can cover the withdrawal, and the one that must supply tokens lacks the gas to send them. */
+    @Slow
     @Test
     void shouldConsolidateFundsForAWithdrawal() throws Exception {
         withdraw(ETH, 39 * ONE, OUTSIDE);
@@ -110,6 +114,7 @@ class HotWalletsTest extends PayingHarness {
         assertThat(anvil.balance(OUTSIDE, true)).isEqualTo(BigInteger.valueOf(5_000_000));
     }
 
+    @Slow
     @Test
     void shouldReportALowReserve() throws Exception {
         restart("\"reserve_minimum\": 41,");
@@ -119,6 +124,7 @@ class HotWalletsTest extends PayingHarness {
         assertThat(watch.health().toMap()).containsEntry("reserve", new BigDecimal("42"));
     }
 
+    @Slow
     @Test
     void shouldDetectAnUnauthorisedOutflow() throws Exception {
         anvil.call("anvil_impersonateAccount", wallets.get(0));
@@ -130,6 +136,7 @@ class HotWalletsTest extends PayingHarness {
     }
 
     /** Without traces, ether sent by a contract is not detected. */
+    @Slow
     @Test
     void shouldReportABalanceWithoutADepositAsSurplus() throws Exception {
         restart("\"traces\": false,");
@@ -139,6 +146,7 @@ class HotWalletsTest extends PayingHarness {
                 .contains("CLEAN", "surplus 1\n", "account 1002 has 1 ETH more at " + address(BOB));
     }
 
+    @Slow
     @Test
     void shouldBringMoneyBackFromTheColdAddress() throws Exception {
         final Bip32Key key = NetworkKeys.ofEthereum(TestNetwork.SEED).payouts().descend(7, 7);

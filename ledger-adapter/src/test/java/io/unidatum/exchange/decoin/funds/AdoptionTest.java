@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Slow
 class AdoptionTest {
     private static final long FEE = 1_000;
 
@@ -46,6 +45,7 @@ class AdoptionTest {
         harness.close();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
     void shouldResumeFromLastNightsRecords(final CustodyMode custody) throws Exception {
@@ -102,6 +102,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldAdoptTransfersOnBothSidesOfTheScannedHeight() throws Exception {
         start(CustodyMode.POOLED);
@@ -131,6 +132,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldAdoptAPayoutInABlockThatTheNodeDoesNotServe() throws Exception {
         start(CustodyMode.POOLED);
@@ -156,6 +158,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldRestoreAReleasedDepositThatTheNodeNeverShows() throws Exception {
         harness.completeUpgrade();
@@ -205,6 +208,7 @@ class AdoptionTest {
     }
 
     /** The chain has transfers that were sent only to trigger blocks, including one from a deposit address. */
+    @Slow
     @Test
     void shouldAdoptTransfersThatTriggeredBlocks() throws Exception {
         final FundsContext patient = FundsHarness.fastFunds();
@@ -232,6 +236,7 @@ class AdoptionTest {
     }
 
     /** The cluster was restored too, so a deposit is credited again and a payout remains to be debited. */
+    @Slow
     @Test
     void shouldAdoptTransfersUnknownToARestoredExchange() throws Exception {
         start(CustodyMode.POOLED);
@@ -264,6 +269,7 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldAdoptNothingThatItHasNotSigned() throws Exception {
         start(CustodyMode.POOLED);

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the rotation of the custody seed, which moves all DEC to new wallets while trading continues. */
 @Execution(ExecutionMode.CONCURRENT)
-@Slow
 class SeedChangeTest {
     private static final long FEE = 1_000;
     private static final String FAILED_PAYOUTS =
@@ -74,6 +73,7 @@ class SeedChangeTest {
     }
 
     /** In a second rotation, the previous transit wallet itself belongs to the old seed. */
+    @Slow
     @Test
     void shouldChangeTheSeedAgain() throws Exception {
         start(CustodyMode.POOLED, 0);
@@ -93,6 +93,7 @@ class SeedChangeTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldContinueAfterCrashesAtAnyPoint() throws Exception {
         start(CustodyMode.POOLED, 0);
@@ -112,6 +113,7 @@ class SeedChangeTest {
     }
 
     /** A thief has the old seed and is still draining its wallets. */
+    @Slow
     @Test
     void shouldRescueTheRemainingFundsAfterATheft() throws Exception {
         start(CustodyMode.POOLED, 0);
@@ -135,6 +137,7 @@ class SeedChangeTest {
         harness.assertChainEqualsLedger();
     }
 
+    @Slow
     @Test
     void shouldPayARefusedPayoutAgainOnlyOnceItsRetiredWalletIsDrained() throws Exception {
         final String address = harness.outsider();
@@ -159,6 +162,7 @@ class SeedChangeTest {
         assertThat(harness.balance(address)).isEqualTo(10 * DEC);
     }
 
+    @Slow
     @Test
     void shouldPayARefusedPayoutAgainIfAThiefHasEmptiedItsWallet() throws Exception {
         final String address = harness.outsider();

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * disk is full.
  */
 @Timeout(300)
-@Slow
 class HousekeepingTest {
     private static final long ONE = 100_000_000L;
     private static final long MIB = 1024 * 1024;
@@ -64,6 +63,7 @@ class HousekeepingTest {
         cluster.close();
     }
 
+    @Slow
     @Test
     void shouldKeepTheDiskBoundedWhileConsumersAcknowledge() {
         long most = 0;
@@ -128,6 +128,7 @@ class HousekeepingTest {
         cluster.awaitSameJournals();
     }
 
+    @Slow
     @Test
     void shouldReportThatAMemberCannotCatchUpAfterALongAbsence() {
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
