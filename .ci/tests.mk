@@ -4,7 +4,8 @@
 override comma := ,
 override space := $() $()
 
-override TEST := .ci/surefire surefire:test $(if $(filter test-slow,$(TIER)),-Dgroups=slow,-Dgroups='!slow')
+override TAG := $(if $(filter test-slow,$(TIER)),slow,!slow)
+override TEST := .ci/surefire surefire:test
 override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
 override TEST += $(if $(filter quick,$(TIER)),\
         -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)")
@@ -28,13 +29,17 @@ $(foreach lane,$(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))
 
-.PHONY: test test-slow quick style model $(LANES)
+.PHONY: test test-slow quick alone style model $(LANES)
 test: $(LANES)
 test-slow: $(LANES) model
 quick: style $(LANES)
 
 $(LANES):
-	@$(if $(MODULES_$@),$(TEST) -pl $(subst $(space),$(comma),$(MODULES_$@)) -Dtest.lane=$@)
+	@$(if $(MODULES_$@),$(TEST) -pl $(subst $(space),$(comma),$(MODULES_$@)) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
+
+# These tests would starve the lanes, so .ci/tier runs them beforehand: see the annotation UsesSharedExchange.
+alone:
+	@$(TEST) -pl tests/system '-Dgroups=$(TAG) & alone'
 
 style:
 	@.ci/lint java

@@ -11,11 +11,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code shell-db} command on a machine without {@code psql}. */
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class DatabaseShellTest {
     private final RunningExchange exchange;
 

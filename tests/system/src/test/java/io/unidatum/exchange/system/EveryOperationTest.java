@@ -10,11 +10,10 @@ import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Every operation of the API behaves as the OpenAPI file describes it. */
 @Slow
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class EveryOperationTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kill the databases, gateway, adapters and DeCoin node. Afterwards, every acknowledged order, cancel, trade, deposit
  * and withdrawal must be recorded exactly once, and all nodes, PostgreSQL and the DeCoin chain must agree.
  */
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class FaultsUnderLoadTest {
     private static final int FIRST_ACCOUNT = 1031;
     private static final int FIRST_LEADER_KILL_ACCOUNT = 1041;

@@ -18,11 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks that {@code /health} reports a failed process until it is running again. */
 @Slow
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class HealthTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

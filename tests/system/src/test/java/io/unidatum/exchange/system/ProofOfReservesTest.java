@@ -38,11 +38,10 @@ import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies genuine and forged proofs with both the customer's program and the web page. */
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class ProofOfReservesTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     /** Neither the load nor the demo uses this account. */

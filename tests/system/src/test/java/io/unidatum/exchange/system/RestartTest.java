@@ -9,11 +9,10 @@ import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Orders, balances and history survive a restart of every process. */
 @Slow
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class RestartTest {
     private static final long SELLER = 1011;
     private static final long BUYER = 1012;

@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the installed packages from {@code clients/build}, and a program that knows only the exchange's URL. */
 @Slow
 @Needs({Tool.NODE, Tool.PYTHON})
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 class SdksTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path BUILT = ROOT.resolve("target/clients");

@@ -36,11 +36,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the whole system, from REST to PostgreSQL, Redis, the WebSocket feed and the DeCoin chain. */
-@ExtendWith(SharedExchange.class)
+@UsesSharedExchange
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
