@@ -186,6 +186,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
+          <!-- .ci/lint runs this plugin alone, so no earlier phase adds the codecs. -->
+          <sourcepath>${project.build.sourceDirectory};${sbe.output}</sourcepath>
           <!-- The schemas describe the codecs. -->
           <excludePackageNames>io.unidatum.exchange.sbe.*</excludePackageNames>
         </configuration>
