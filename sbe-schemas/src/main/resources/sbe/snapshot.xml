@@ -18,12 +18,12 @@
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
   with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
-  8 with 10, and 9 with 11.
+  8 with 10, 9 with 11, and 10 with 12.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="8" semanticVersion="1.8"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="9" semanticVersion="1.9"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 

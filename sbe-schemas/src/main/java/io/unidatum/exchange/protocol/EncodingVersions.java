@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The highest version that this build supports. */
-    public static final int LAST = IS_NEXT_BUILD ? 12 : 11;
+    public static final int LAST = IS_NEXT_BUILD ? 13 : 12;
 
     /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -39,8 +39,11 @@ public final class EncodingVersions {
      */
     public static final int GROUPS = 11;
 
+    /** Adds deadlines that start at the client, and keeps one customer or one clock from stopping the others. */
+    public static final int DEADLINES = 12;
+
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
-    public static final int LAST_SNAPSHOT = 9;
+    public static final int LAST_SNAPSHOT = 10;
 
     private EncodingVersions() {}
 }

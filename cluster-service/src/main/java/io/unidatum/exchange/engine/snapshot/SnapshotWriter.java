@@ -30,6 +30,7 @@ public final class SnapshotWriter {
     static final int WITH_LASTING_STOPS = 7;
     static final int WITH_CAPACITY = 8;
     static final int WITH_SENDERS = 9;
+    static final int WITH_DEADLINES = 10;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
@@ -110,9 +111,12 @@ public final class SnapshotWriter {
 
     /**
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
-     * state hashes. Snapshot versions 1 to 9 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10 and 11 respectively.
+     * state hashes. Snapshot versions 1 to 10 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10, 11 and 12.
      */
     public int version() {
+        if (state.hasDeadlines()) {
+            return WITH_DEADLINES;
+        }
         if (state.hasGroups()) {
             return WITH_SENDERS;
         }

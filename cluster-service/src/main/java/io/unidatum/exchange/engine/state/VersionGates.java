@@ -265,4 +265,9 @@ public abstract class VersionGates {
     public final boolean allowsUnsetPrevention() {
         return encodingVersion >= EncodingVersions.GROUPS;
     }
+
+    /** Whether a command's deadline is separate from the time for which its outcome is remembered. */
+    public final boolean hasDeadlines() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
 }
