@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
  * @param isFromSession whether it comes from a WebSocket or FIX session, which the {@link OrderBacklog} of HTTP clients
  *     does not hold up.
  * @param turn orders the command among those of the socket or HTTP/2 connection that it came from.
+ * @param time gives the command its deadline. It is the origin's creation unless set with {@link #at}.
  */
 public record CommandOrigin(
         Caller caller,
@@ -21,10 +22,11 @@ public record CommandOrigin(
         boolean isCounted,
         boolean isReplayOnly,
         boolean isFromSession,
-        Turn turn) {
+        Turn turn,
+        RequestTime time) {
     public CommandOrigin(
             final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
-        this(caller, requestId, connectionId, isCounted, false, false, Turn.NONE);
+        this(caller, requestId, connectionId, isCounted, false, false, Turn.NONE, RequestTime.now());
     }
 
     /** Creates an origin that has not been charged to the rate limit yet. */
@@ -33,18 +35,23 @@ public record CommandOrigin(
     }
 
     public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
-        return new CommandOrigin(caller, requestId, connectionId, false, false, true, Turn.NONE);
+        return new CommandOrigin(caller, requestId, connectionId, false, false, true, Turn.NONE, RequestTime.now());
     }
 
     public CommandOrigin inTurn(final Turn own) {
         return own == turn
                 ? this
-                : new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, own);
+                : new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, own, time);
+    }
+
+    /** Returns a copy whose deadline follows from the given time. */
+    public CommandOrigin at(final RequestTime made) {
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, turn, made);
     }
 
     /** Returns a copy that can fetch the outcome of an earlier attempt, but cannot take effect itself. */
     public CommandOrigin replayOnly() {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession, turn);
+        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession, turn, time);
     }
 
     public long account() {

@@ -1,0 +1,47 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+/**
+ * When a request was made, and for how long it may take effect. Its deadline holds for every command that the request
+ * causes, however long it waits in a socket, in the gateway or for a leader.
+ *
+ * @param epochMs real time, as on this gateway's clock. {@link CommandSender} converts it to cluster time.
+ * @param windowMs the time from then until the deadline. A longer one than {@link #MAX_WINDOW_MS} is capped.
+ * @param isFromClient whether the client stated the time. Only then does a late cancel spare newer orders.
+ */
+public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
+    /** The window of a request that names none. It leaves 5 s to a client whose clock is 10 s behind. */
+    public static final long DEFAULT_WINDOW_MS = 15_000;
+
+    /** The longest window. It is 5 s shorter than the cluster's memory, for the skew between gateways' clocks. */
+    public static final long MAX_WINDOW_MS = 20_000;
+
+    /** How far a client's clock may be ahead. A protocol must refuse orders with a later time. */
+    public static final long MAX_AHEAD_MS = 10_000;
+
+    public RequestTime {
+        windowMs = Math.max(0, Math.min(windowMs, MAX_WINDOW_MS));
+    }
+
+    public static RequestTime ofClient(final long epochMs, final long windowMs) {
+        return new RequestTime(epochMs, windowMs, true);
+    }
+
+    public static RequestTime ofClient(final long epochMs) {
+        return ofClient(epochMs, DEFAULT_WINDOW_MS);
+    }
+
+    /** For a request without a time, which cannot have reached this gateway's machine before the given time. */
+    public static RequestTime notBefore(final long epochMs) {
+        return new RequestTime(epochMs, DEFAULT_WINDOW_MS, false);
+    }
+
+    /** For a command that the gateway itself originates. */
+    public static RequestTime now() {
+        return notBefore(System.currentTimeMillis());
+    }
+
+    /** Whether the deadline has passed at the given real time. */
+    public boolean isLate(final long nowMs) {
+        return epochMs < nowMs - windowMs;
+    }
+}
