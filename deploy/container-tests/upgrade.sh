@@ -68,7 +68,7 @@ check_upgraded_exchange() {
     check upgraded '^old: \.$' services_of_old_image
     check upgraded '^[1-9][0-9]* acknowledged, 0 wrong$' eventually recorded_orders
     check upgraded '^synchronous' eventually standby_state
-    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 11
+    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 12
     check upgraded '"status":"filled"' order 1002 buy
     crash accounts
     crash md-publisher

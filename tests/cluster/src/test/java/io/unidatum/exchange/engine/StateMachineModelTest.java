@@ -80,6 +80,23 @@ class StateMachineModelTest {
         });
     }
 
+    /** A node that has restarted from a snapshot of the earlier version must make the same decisions. */
+    @Test
+    @Slow
+    void shouldDoWhatTheModelDoesBeforeAndAfterDeadlinesAreSwitchedOn() {
+        Property.tries(10).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.GROUPS);
+            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
+            final EngineUnderTest restored = new EngineUnderTest();
+            restored.restore(exchange.engine.snapshot());
+            final int restoredAt = exchange.log.size();
+            exchange.switchOn(EncodingVersions.DEADLINES);
+            inputs.draw("after", Histories.upTo(100)).forEach(exchange::step);
+            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
+            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
+        });
+    }
+
     /** A node that has restarted from a snapshot without public ids must arrive at the same ones. */
     @Test
     @Slow

@@ -40,7 +40,7 @@ public final class Bootstrap {
     private static final String LEDGER = "ledger";
 
     /** The latest encoding version, with which a new exchange starts. */
-    static final int ENCODING_VERSION = EncodingVersions.GROUPS;
+    static final int ENCODING_VERSION = EncodingVersions.DEADLINES;
 
     /**
      * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
