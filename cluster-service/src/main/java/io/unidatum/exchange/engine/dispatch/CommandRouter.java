@@ -304,7 +304,8 @@ public final class CommandRouter {
                 && (role != Role.ACCOUNTS || masterOf(command) >= ReservedAccounts.FIRST_PERSON);
     }
 
-    boolean mayBeSentBy(final int templateId, final Role role) {
+    /** Whether the route of a command type names a role. */
+    public boolean mayBeSentBy(final int templateId, final Role role) {
         return role != null && routes[templateId] != null && (routes[templateId].roles() >>> role.value() & 1) != 0;
     }
 

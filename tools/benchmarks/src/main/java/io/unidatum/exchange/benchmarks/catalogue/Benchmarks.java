@@ -7,6 +7,7 @@ import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterBuildsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
 import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
+import io.unidatum.exchange.benchmarks.cost.CostProgram;
 import io.unidatum.exchange.benchmarks.curve.CurveProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
@@ -90,6 +91,15 @@ public final class Benchmarks implements TaskCatalogue {
                         EngineProgram.class,
                         // These options apply to the generator and the peer. Each build's launcher supplies its own.
                         "-Xms1g -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages"),
+                forked(
+                        "cost",
+                        "The CPU time of each command of a customer, in a nearly empty exchange and in a full one",
+                        """
+                        ACCOUNTS  other customers in the full exchange, each with ten orders; default: 100000
+                        ENCODING  the encoding version, from 11 on; default: the newest
+                        """,
+                        CostProgram.class,
+                        "-Xms2g -Xmx2g -XX:+UseParallelGC -XX:+UseTransparentHugePages"),
                 forked(
                         "view",
                         "The heap that a gateway's read model needs for each account, key and order",
