@@ -3,7 +3,7 @@
   Order entry: commands in, one outcome back for each. Schema id 1, little-endian.
 
   A sender gives every command a fresh random 128-bit request id. The first time the cluster sees an id, it carries the
-  command out and remembers the outcome until after validUntil. The same id with the same content gives the same outcome
+  command out and remembers the outcome at least until validUntil. The same id with the same content gives the same outcome
   again (flag replayed), never a second effect; the same id with other content is REQUEST_ID_REUSED. So after a time-out or
   a failover: send the same bytes again. Outcomes for want of authority, for rate and for expiry are not remembered.
 
@@ -20,6 +20,10 @@
   version 4 encoding version 5, schema version 5 encoding version 7, schema version 6 encoding version 8, schema version 7
   encoding version 9, schema version 8 encoding version 10, and schema version 9 encoding version 11.
 
+  From encoding version 12 on, a command that arrives after validUntil still gets a remembered outcome, and a gateway's cancel,
+  mass cancel, empty mass quote or kill switch is still executed. Gateways may put a request's time and window into validUntil
+  (see the class ValidUntil).
+
   From encoding version 11 on, a sender may number its commands instead: see OpenSender. The request id of a numbered
   command is its sender's epoch (high) and its number (low).
 -->
@@ -34,7 +38,7 @@
             <validValue name="MALFORMED" description="Too short, unknown template or schema, or a field out of its type's range">1</validValue>
             <validValue name="UNKNOWN_ENUM_VALUE" description="An enumeration holds a value that this version does not know">2</validValue>
             <validValue name="UNSUPPORTED" description="A reserved order type, time in force or flag">3</validValue>
-            <validValue name="EXPIRED_COMMAND" description="Arrived after validUntil; not remembered">4</validValue>
+            <validValue name="EXPIRED_COMMAND" description="Arrived after its deadline and was not executed; not remembered">4</validValue>
             <validValue name="VALID_UNTIL_TOO_FAR" description="validUntil is more than 30 s ahead of cluster time; not remembered">5</validValue>
             <validValue name="REQUEST_ID_REUSED" description="This request id was used before with other content">6</validValue>
             <validValue name="NOT_AUTHORISED" description="The session's key has no role that may send this; not remembered">7</validValue>
@@ -248,7 +252,8 @@
     <sbe:message name="MassCancel" id="14" sinceVersion="1" description="Cancels the open orders of header.account that fit;
         an operator may give account 0 for every account's. Each makes an OrderCancelled event; the outcome covers no other event, so
         lastSequence - firstSequence + 1 orders were cancelled. From encoding version 11 on, if account 0 covers more than 20,000
-        orders, the outcome has no events and its leavesQuantity is their number; they are cancelled in slices afterwards.">
+        orders, the outcome has no events and its leavesQuantity is their number; they are cancelled in slices afterwards.
+        From encoding version 12 on, a late one spares newer orders, and leavesQuantity is their number.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32" description="0: every instrument"/>
         <field name="side" id="3" type="Side" presence="optional" description="Null: both"/>

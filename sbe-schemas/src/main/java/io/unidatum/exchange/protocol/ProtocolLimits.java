@@ -35,5 +35,8 @@ public final class ProtocolLimits {
     /** Maximum market-maker protection window and timed freeze in ns: 1 hour. */
     public static final long MAX_PROTECTION_NS = 3_600_000_000_000L;
 
+    /** How long after its deadline a request with a {@linkplain ValidUntil#window window} is remembered: 25 s. */
+    public static final long RETRY_PERIOD_NS = 25_000_000_000L;
+
     private ProtocolLimits() {}
 }

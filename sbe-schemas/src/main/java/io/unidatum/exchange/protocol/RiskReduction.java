@@ -46,6 +46,23 @@ public final class RiskReduction {
         };
     }
 
+    /**
+     * Whether a command cancels orders, and so is executed even after its deadline. The other commands that reduce risk
+     * set a timer or a connection's state, and could undo a newer command if they were late. Does not allocate.
+     *
+     * @param offset the start of the message header of a complete command.
+     */
+    public static boolean isCancel(final DirectBuffer command, final int offset) {
+        return switch (unsigned(command, offset + MessageHeaderDecoder.templateIdEncodingOffset())) {
+            case CancelOrderDecoder.TEMPLATE_ID,
+                    MassCancelDecoder.TEMPLATE_ID,
+                    FirmMassCancelDecoder.TEMPLATE_ID,
+                    KillSwitchDecoder.TEMPLATE_ID -> true;
+            case MassQuoteDecoder.TEMPLATE_ID -> hasNoLevels(command, offset);
+            default -> false;
+        };
+    }
+
     private static boolean hasNoLevels(final DirectBuffer quote, final int offset) {
         final int blockLength = unsigned(quote, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
         final int group = offset + MessageHeaderDecoder.ENCODED_LENGTH + blockLength;

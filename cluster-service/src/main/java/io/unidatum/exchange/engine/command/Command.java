@@ -10,6 +10,7 @@ import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.protocol.RiskReduction;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -155,6 +156,18 @@ public final class Command {
     /** Whether a well-formed command is one that no limit may refuse. */
     public boolean reducesRisk() {
         return RiskReduction.appliesTo(buffer, offset);
+    }
+
+    /** Whether a well-formed command cancels orders and does nothing that a delay could make harmful. */
+    public boolean isCancel() {
+        return RiskReduction.isCancel(buffer, offset);
+    }
+
+    /** A cancel spares the orders that were accepted after this cluster time; Long.MAX_VALUE if it is in time. */
+    public long sparesAfter() {
+        return validUntil >= now || ValidUntil.deadlineNs(validUntil) >= now
+                ? Long.MAX_VALUE
+                : ValidUntil.sparesAfterNs(validUntil);
     }
 
     /** Hashes all bytes except validUntil, which a sender may extend when it retries. */

@@ -59,20 +59,32 @@ public final class AccessPolicy {
                 && CommandProof.isNeeded(command.templateId(), command.account());
     }
 
-    private boolean requestsRememberedOutcome(final Command command) {
-        return command.validUntil() == ValidUntil.REPLAY_ONLY
-                && state.answersReplayOnlyRequests()
-                && command.identity() == CommandIdentity.REQUEST_ID
-                && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
-    }
-
-    /** Checks that the command has not expired, and does not claim too long a life. */
+    /** Checks that the command is in time or may be late, and does not claim too long a life. */
     RejectReason checkValidity(final Command command) {
-        if (command.validUntil() < command.now()) {
-            return requestsRememberedOutcome(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
+        final long validUntil = command.validUntil();
+        final long deadline = validUntil < 0 && state.hasDeadlines() ? ValidUntil.deadlineNs(validUntil) : validUntil;
+        if (deadline < command.now()) {
+            return isLateCancel(command) || getsStoredOutcome(command)
+                    ? RejectReason.NONE
+                    : RejectReason.EXPIRED_COMMAND;
         }
-        return command.validUntil() - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
+        return deadline - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
                 ? RejectReason.VALID_UNTIL_TOO_FAR
                 : RejectReason.NONE;
+    }
+
+    /** An operator's cancels still expire: a signed one could otherwise be replayed for ever. */
+    private boolean isLateCancel(final Command command) {
+        return state.executesLateCancels()
+                && command.role() == Role.GATEWAY
+                && (command.validUntil() > 0 || ValidUntil.isWindow(command.validUntil()))
+                && command.isCancel();
+    }
+
+    private boolean getsStoredOutcome(final Command command) {
+        return (state.answersLateRetries()
+                        || command.validUntil() == ValidUntil.REPLAY_ONLY && state.answersReplayOnlyRequests())
+                && command.identity() == CommandIdentity.REQUEST_ID
+                && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
     }
 }

@@ -108,8 +108,11 @@ public final class CommandExecutor {
             outcome.reject(RejectReason.OVERLOADED);
             return;
         }
-        if (RejectMemory.isRemembered(run(command, outcome)) && verdict != Verdict.EXECUTE_ONLY) {
-            final int record = state.requests.remember(command, contentHash, outcome);
+        final long until = admission.rememberUntil(command);
+        if (RejectMemory.isRemembered(run(command, outcome))
+                && verdict != Verdict.EXECUTE_ONLY
+                && until >= command.now()) {
+            final int record = state.requests.remember(command, contentHash, until, outcome);
             if (verdict == Verdict.REMEMBER_IN_RESERVE) {
                 state.requests.chargeToReserve(record, admission.firmOf(command));
             }
@@ -123,7 +126,7 @@ public final class CommandExecutor {
         }
         // Read the outcome first: extending a record may move it and put another record in its slot.
         state.requests.recall(record, outcome);
-        state.requests.extend(record, command.validUntil());
+        state.requests.extend(record, admission.rememberUntil(command));
         outcome.isReplayed = true;
     }
 

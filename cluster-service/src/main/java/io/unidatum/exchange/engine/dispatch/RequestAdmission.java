@@ -7,7 +7,9 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 
@@ -18,6 +20,9 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 final class RequestAdmission {
     /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
     private static final int HEADROOM_DIVISOR = 4;
+
+    /** Orders with a plain validUntil are remembered beyond it while less than a quarter of the store is in use. */
+    private static final int SPARE_ROOM_DIVISOR = 4;
 
     enum Verdict {
         REMEMBER,
@@ -58,6 +63,27 @@ final class RequestAdmission {
         }
         // Executing such a command twice cannot spend funds.
         return isProtective ? Verdict.EXECUTE_ONLY : Verdict.REFUSE;
+    }
+
+    /**
+     * Returns the cluster time until which to remember a request. It is in the past for a late command with a plain
+     * validUntil, which is not stored.
+     */
+    long rememberUntil(final Command command) {
+        final long validUntil = command.validUntil();
+        if (!state.hasDeadlines()) {
+            return validUntil;
+        }
+        if (ValidUntil.isWindow(validUntil)) {
+            return Math.max(ValidUntil.deadlineNs(validUntil), command.now()) + ProtocolLimits.RETRY_PERIOD_NS;
+        }
+        // A client may retry until validUntil, and give the retry as long a life again. Covering that doubles the time
+        // in the store, so it must not take room from clients that have chosen a short validUntil to save it.
+        final boolean coversRetry = validUntil > command.now()
+                && state.requests.size() < state.capacity.limits().requests() / SPARE_ROOM_DIVISOR
+                && command.role() == Role.GATEWAY
+                && !command.reducesRisk();
+        return coversRetry ? validUntil + (validUntil - command.now()) : validUntil;
     }
 
     /** The id of the master of the command's account; 0 if the account is unknown. */

@@ -30,19 +30,34 @@ public final class MassCancellation {
 
     /** Cancels all open orders of an account. */
     public void cancel(final Account account, final CancelReason reason) {
-        cancel(account, null, OrderSides.BOTH, reason);
+        cancel(account, null, OrderSides.BOTH, Long.MAX_VALUE, reason);
     }
 
-    /** Cancels an account's open orders on the given sides. A null instrument means all instruments. */
-    public void cancel(
-            final Account account, final Instrument instrument, final OrderSides sides, final CancelReason reason) {
+    /**
+     * Cancels an account's open orders on the given sides. A null instrument means all instruments.
+     *
+     * @param sparesAfter orders that were accepted after this cluster time stay open.
+     * @return the number of orders that stay open for that reason.
+     */
+    public int cancel(
+            final Account account,
+            final Instrument instrument,
+            final OrderSides sides,
+            final long sparesAfter,
+            final CancelReason reason) {
+        int spared = 0;
         count = 0;
         for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
             if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
-                gather(order);
+                if (order.acceptedTime > sparesAfter) {
+                    spared++;
+                } else {
+                    gather(order);
+                }
             }
         }
         cancelGathered(reason);
+        return spared;
     }
 
     /** Cancels the orders with the given ids, which are in ascending order. */

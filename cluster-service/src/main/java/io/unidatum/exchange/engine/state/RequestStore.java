@@ -6,8 +6,8 @@ import java.util.function.IntConsumer;
 import org.agrona.collections.Long2LongCounterMap;
 
 /**
- * Stores the outcomes of requests until their validUntil has passed, so that a retry returns the original outcome. A
- * record expires when cluster time reaches the tick after its validUntil; see {@link RequestWheel}.
+ * Stores the outcomes of requests, so that a retry returns the original outcome. A record expires when cluster time
+ * reaches the tick after its validUntil, which may be later than its command's deadline; see {@link RequestWheel}.
  *
  * <p>Time without a leader does not count; see {@link #prolong}. Records store cluster time minus {@code pausedNs}, so
  * an election extends all of them in constant time.
@@ -134,13 +134,13 @@ public final class RequestStore {
         }
     }
 
-    /** Stores an outcome and returns its record. */
-    public int remember(final Command command, final long contentHash, final Outcome outcome) {
+    /** Stores an outcome until the given cluster time, and returns its record. */
+    public int remember(final Command command, final long contentHash, final long until, final Outcome outcome) {
         return remember(
                 command.requestIdHigh(),
                 command.requestIdLow(),
                 contentHash,
-                command.validUntil(),
+                until,
                 command.account(),
                 command.templateId(),
                 outcome);

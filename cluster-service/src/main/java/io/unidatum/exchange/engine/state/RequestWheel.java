@@ -7,11 +7,11 @@ import java.util.function.IntConsumer;
 
 /**
  * A timing wheel with one list of records per expiry tick. A tick is 2<sup>20</sup> ns, just over a millisecond. A full
- * turn takes 34 s, which exceeds the maximum validity of a request.
+ * turn takes 68 s, which exceeds the longest time for which a request is remembered.
  */
 public final class RequestWheel {
     static final int TICK_SHIFT = 20;
-    static final int TICKS = 1 << 15;
+    static final int TICKS = 1 << 16;
 
     private final RequestTable table;
     /** The page with a list's first record. */

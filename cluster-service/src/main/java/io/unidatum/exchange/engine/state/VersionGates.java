@@ -266,6 +266,16 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.GROUPS;
     }
 
+    /** Whether a request that arrives after its deadline gets its stored outcome. */
+    public final boolean answersLateRetries() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
+    /** Whether a gateway's cancel is executed after its deadline. */
+    public final boolean executesLateCancels() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
     /** Whether a command's deadline is separate from the time for which its outcome is remembered. */
     public final boolean hasDeadlines() {
         return encodingVersion >= EncodingVersions.DEADLINES;

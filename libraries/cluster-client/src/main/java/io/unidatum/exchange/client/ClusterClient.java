@@ -266,6 +266,19 @@ public final class ClusterClient implements AutoCloseable {
         return agent.clusterTimeNs();
     }
 
+    /** Returns the estimated time in ms by which the cluster's clock is ahead of this machine's; may be negative. */
+    public long clusterTimeAheadMs() {
+        return agent.clusterTimeAheadMs();
+    }
+
+    /**
+     * Whether this process has just been paused, and may still have to open a new session. Cancels wait for that
+     * session, although the cluster has been silent for too long.
+     */
+    public boolean isResuming() {
+        return agent.isResuming();
+    }
+
     /**
      * Returns the id of the latest cluster session, which may have closed, or -1 before the first. The id survives a
      * leader change. When it changes, state that is bound to the session, such as logical connections, must be

@@ -47,6 +47,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private final Runnable onSenderOpen;
     private final ClusterSession session;
     private final ClusterClock clock = new ClusterClock();
+    private final PauseWatch pauses = new PauseWatch(System.nanoTime());
     private final List<SnapshotRequest> snapshotRequests = new ArrayList<>();
     private final Consumer<PendingCommand> toDispatcher;
     private final Consumer<SnapshotRequest> toSnapshotRequests = snapshotRequests::add;
@@ -112,6 +113,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
                 onNewTerm(session.leadershipTermId(), session.leaderMemberId());
                 recordResponse(nowNs);
                 hasSessionResponse = false;
+                clock.onNewSession();
             }
         }
         work += takeSubmissions(nowNs);
@@ -122,9 +124,13 @@ final class ClusterClientAgent implements Agent, EgressListener {
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
+            final long pauseNs = pauses.onTick(nowNs);
+            if (pauseNs != 0) {
+                dispatcher.prolongCancels(pauseNs, nowNs);
+            }
             work += dispatcher.tick(session, isOpen, nowNs);
             if (hasResponse && ctx.unsentTimeoutNs > 0 && nowNs - (lastResponseNs + ctx.unsentTimeoutNs) > 0) {
-                work += dispatcher.failUnsent();
+                work += dispatcher.failUnsent(pauses.isResuming(nowNs));
             }
             work += pollSnapshotRequests(isOpen, nowNs);
         }
@@ -250,6 +256,14 @@ final class ClusterClientAgent implements Agent, EgressListener {
 
     long clusterTimeNs() {
         return clock.timeNs();
+    }
+
+    long clusterTimeAheadMs() {
+        return clock.aheadMs();
+    }
+
+    boolean isResuming() {
+        return pauses.isResuming(System.nanoTime());
     }
 
     private int takeSubmissions(final long nowNs) {

@@ -76,6 +76,7 @@ final class CommandDispatcher {
 
     /** Takes a command, or a chain of commands submitted as a batch. */
     void add(final PendingCommand first) {
+        first.classifyChain();
         if (first.isQuery()) {
             unnumbered.add(first);
         } else if (state == State.UNNUMBERED) {
@@ -100,15 +101,21 @@ final class CommandDispatcher {
     }
 
     /** Fails the commands that were never sent, and so had no effect. */
-    int failUnsent() {
-        return unnumbered.failUnsent() + numbered.failWaiting();
+    int failUnsent(final boolean keepsCancels) {
+        return unnumbered.failUnsent(keepsCancels) + numbered.failWaiting(keepsCancels);
+    }
+
+    /** Extends the timeouts of cancels after a pause of this process. Call it before the next {@link #tick}. */
+    void prolongCancels(final long pauseNs, final long nowNs) {
+        unnumbered.prolongCancels(pauseNs, nowNs);
+        numbered.prolongCancels(pauseNs, nowNs);
     }
 
     /** Fails all commands as if their deadlines had passed. */
     void failAll() {
         unnumbered.failAll();
         numbered.failSent();
-        numbered.failWaiting();
+        numbered.failWaiting(false);
     }
 
     /** Resends everything after a leader or session change, because earlier copies may be lost. */

@@ -137,18 +137,24 @@ final class CommandWindow {
     }
 
     /** Fails the commands that were never sent, and so had no effect, when the cluster is unreachable for too long. */
-    int failUnsent() {
+    int failUnsent(final boolean keepsCancels) {
         int work = 0;
         PendingCommand command = head;
         while (command != null) {
             final PendingCommand next = command.next;
-            if (!command.wasSent && !command.isParked) {
+            if (!command.wasSent && !command.isParked && !(keepsCancels && command.isCancel)) {
                 fail(command);
                 work++;
             }
             command = next;
         }
         return work;
+    }
+
+    void prolongCancels(final long pauseNs, final long nowNs) {
+        for (PendingCommand command = head; command != null; command = command.next) {
+            command.prolongIfCancel(pauseNs, nowNs);
+        }
     }
 
     /** Queues all commands for resending after a leader or session change, because earlier copies may be lost. */

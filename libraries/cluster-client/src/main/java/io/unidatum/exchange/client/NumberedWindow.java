@@ -203,13 +203,30 @@ final class NumberedWindow {
     }
 
     /** Fails the commands that have no number, and so had no effect. */
-    int failWaiting() {
-        int work = 0;
-        while (firstWaiting != null) {
-            failWaiting(pollWaiting());
-            work++;
+    int failWaiting(final boolean keepsCancels) {
+        final int before = size;
+        final PendingCommand last = lastWaiting;
+        for (boolean isDone = last == null; !isDone; ) {
+            final PendingCommand command = pollWaiting();
+            isDone = command == last;
+            if (keepsCancels && command.isCancel) {
+                appendWaiting(command);
+            } else {
+                failWaiting(command);
+            }
         }
-        return work;
+        return before - size;
+    }
+
+    void prolongCancels(final long pauseNs, final long nowNs) {
+        for (long number = oldestNumber; number < nextNumber; number++) {
+            if (sent[index(number)] != null) {
+                sent[index(number)].prolongIfCancel(pauseNs, nowNs);
+            }
+        }
+        for (PendingCommand command = firstWaiting; command != null; command = command.next) {
+            command.prolongIfCancel(pauseNs, nowNs);
+        }
     }
 
     /** Packs consecutive commands from the cursor on. Returns false if the window has no room for the first. */

@@ -1,12 +1,14 @@
 package io.unidatum.exchange.client;
 
 import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import io.unidatum.exchange.sbe.order.TestOrderDecoder;
 import java.nio.ByteOrder;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,6 +24,8 @@ final class PendingCommand {
     private static final int HIGH_OFFSET = HEADER_OFFSET + CommandHeaderDecoder.requestIdHighEncodingOffset();
     private static final int LOW_OFFSET = HEADER_OFFSET + CommandHeaderDecoder.requestIdLowEncodingOffset();
 
+    private static final long MAX_PROLONGED_LIFE_NS = TimeUnit.SECONDS.toNanos(8);
+
     /** Initial buffer size, which fits most commands. A larger command grows the buffer permanently. */
     private static final int INITIAL_CAPACITY = 256;
 
@@ -33,6 +37,9 @@ final class PendingCommand {
     long requestIdLow;
     long deadlineNs;
     CommandListener listener;
+
+    /** Whether the command is a cancel, as are all that were submitted with it. Such commands outlast a pause. */
+    boolean isCancel;
 
     /** Links the commands of a batch. The link is valid only until they are sent. */
     PendingCommand nextInBatch;
@@ -103,6 +110,25 @@ final class PendingCommand {
                 || templateId == TestOrderDecoder.TEMPLATE_ID;
     }
 
+    /** Sets {@link #isCancel} for the chain that starts here. A batch fails or waits as a whole. */
+    void classifyChain() {
+        boolean areCancels = true;
+        for (PendingCommand command = this; areCancels && command != null; command = command.nextInBatch) {
+            areCancels = RiskReduction.isCancel(command.buffer, 0);
+        }
+        for (PendingCommand command = this; areCancels && command != null; command = command.nextInBatch) {
+            command.isCancel = true;
+        }
+    }
+
+    /** Gives a cancel back the time that a pause of this process has taken from it. */
+    void prolongIfCancel(final long pauseNs, final long nowNs) {
+        if (isCancel) {
+            // One that was submitted as the pause ended has lost nothing, and must not wait much longer.
+            deadlineNs += Math.max(0, Math.min(pauseNs, nowNs + MAX_PROLONGED_LIFE_NS - deadlineNs));
+        }
+    }
+
     void onSent(final long nowNs) {
         copies++;
         wasSent = true;
@@ -131,6 +157,7 @@ final class PendingCommand {
 
     void clear() {
         listener = null;
+        isCancel = false;
         nextInBatch = null;
         submittedCommands = 0;
         submittedLength = 0;

@@ -7,10 +7,12 @@ import static io.unidatum.exchange.protocol.EncodingVersions.CAPACITY;
 import static io.unidatum.exchange.protocol.EncodingVersions.GROUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.Publication;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CommandGroupEncoder;
@@ -250,6 +252,35 @@ class CommandDispatcherTest {
         assertThat(link.told).containsExactly("a NONE");
         assertThat(link.dispatcher.hasSender()).isFalse();
         assertThat(older.machine.openOrderCount()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldSendCancelsButNoOrdersThatHaveWaitedThroughAPause() {
+        for (final int version : new int[] {CAPACITY, EncodingVersions.DEADLINES}) {
+            final ConnectedDispatcher link = ConnectedDispatcher.started(version);
+            link.timeoutNs = 8 * SECOND;
+            link.submit("open", order("x", 1));
+            link.settle();
+            link.submit("order");
+            link.submitBatch("mixed", List.of(ConnectedDispatcher.cancel("y"), order("", 1)));
+            link.submit("cancel", ConnectedDispatcher.cancel("x"));
+            final long pauseNs = (version == CAPACITY ? 20 : 36) * SECOND;
+
+            link.dispatcher.prolongCancels(pauseNs, link.nowNs + pauseNs);
+            link.offerResult = Publication.NOT_CONNECTED;
+            link.pass(pauseNs);
+            link.dispatcher.failUnsent(true);
+            link.offerResult = 1;
+            link.settle();
+
+            assertThat(link.told)
+                    .containsExactly(
+                            "open NONE",
+                            "order failed UNAVAILABLE",
+                            "mixed0 failed UNAVAILABLE",
+                            "mixed1 failed UNAVAILABLE",
+                            "cancel NONE");
+        }
     }
 
     /** Lets other gateways open senders until there is no room for more, and returns their number. */

@@ -52,7 +52,7 @@ class CommandWindowTest {
         add(2);
         add(3);
         window.send(transport, 1);
-        assertThat(window.failUnsent()).isEqualTo(2);
+        assertThat(window.failUnsent(false)).isEqualTo(2);
         assertThat(told).containsExactly("2 UNAVAILABLE", "3 UNAVAILABLE");
         assertThat(window.size()).isEqualTo(1);
     }

@@ -175,7 +175,7 @@ class NumberedWindowTest {
         link.offerResult = Publication.NOT_CONNECTED;
         link.submit("unsent");
         link.send();
-        assertThat(link.dispatcher.failUnsent()).isEqualTo(1);
+        assertThat(link.dispatcher.failUnsent(false)).isEqualTo(1);
         link.submit("last");
         link.dispatcher.failAll();
 

@@ -131,6 +131,8 @@ final class InFlightCommands {
             }
         } else if (flight.hasOtherCopies() && !RejectMemory.holdsForEveryCopy(reason)) {
             return reason == RejectReason.EXPIRED_COMMAND ? end(flight, Verdict.IN_DOUBT) : retry(flight, nowNs);
+        } else if (flight.hasOtherCopies() && isLateMiss(flight, outcome)) {
+            return end(flight, Verdict.IN_DOUBT);
         }
         return isTombstone ? onTombstone(flight, outcome, nowNs) : end(flight, Verdict.FINAL);
     }
@@ -159,6 +161,13 @@ final class InFlightCommands {
             return Verdict.REVOKED;
         }
         return retry(flight, nowNs);
+    }
+
+    /** Whether a late cancel has found no order. An earlier copy, which is forgotten by now, may have cancelled it. */
+    private static boolean isLateMiss(final InFlightCommand flight, final CommandOutcomeDecoder outcome) {
+        return outcome.rejectReason() == RejectReason.UNKNOWN_ORDER
+                && outcome.replayed() == BooleanType.FALSE
+                && outcome.time() > flight.validUntil;
     }
 
     private Verdict onForgotten(final InFlightCommand flight) {

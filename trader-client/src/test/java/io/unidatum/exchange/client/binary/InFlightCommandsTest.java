@@ -56,6 +56,17 @@ class InFlightCommandsTest {
     }
 
     @Test
+    void shouldNotMistakeALateCancelThatFindsNothingForAProofThatTheFirstCopyHadNoEffect() {
+        flight.copies = 2;
+        final CommandOutcomeDecoder late = outcome(RejectReason.UNKNOWN_ORDER);
+        new CommandOutcomeEncoder()
+                .wrap(new UnsafeBuffer(late.buffer()), late.offset())
+                .time(flight.validUntil + 1);
+
+        assertThat(flights.onOutcome(flight, late, NOW)).isEqualTo(Verdict.IN_DOUBT);
+    }
+
+    @Test
     void shouldTrustAGatewaysRefusalOfTheOnlyCopyAndRetryWhenInDoubt() {
         flight.copies = 1;
         assertThat(flights.onReject(flight, RejectCode.IN_DOUBT, NOW)).isEqualTo(Verdict.RETRY);

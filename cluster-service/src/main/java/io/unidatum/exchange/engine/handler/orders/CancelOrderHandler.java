@@ -39,7 +39,8 @@ public final class CancelOrderHandler implements CommandHandler {
         final EngineOrder order = orderId != 0
                 ? state.openOrders.get(account, orderId)
                 : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
-        if (order == null) {
+        // A client order id may have been reused since a late cancel was sent, whereas an order id never is.
+        if (order == null || orderId == 0 && order.acceptedTime > command.sparesAfter()) {
             return RejectReason.UNKNOWN_ORDER;
         }
         execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);

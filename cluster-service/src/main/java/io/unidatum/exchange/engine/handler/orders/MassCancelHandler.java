@@ -54,11 +54,12 @@ public final class MassCancelHandler implements CommandHandler {
         if (isAllAccounts) {
             outcome.leavesQuantity = bulk.cancelForAllAccounts(instrument, sides);
         } else {
-            cancellation.cancel(account, instrument, sides, reason);
+            outcome.leavesQuantity = cancellation.cancel(account, instrument, sides, command.sparesAfter(), reason);
         }
         if (isFirm) {
             for (final Account subAccount : account.subAccounts) {
-                cancellation.cancel(subAccount, instrument, sides, reason);
+                outcome.leavesQuantity +=
+                        cancellation.cancel(subAccount, instrument, sides, command.sparesAfter(), reason);
             }
         }
         return RejectReason.NONE;

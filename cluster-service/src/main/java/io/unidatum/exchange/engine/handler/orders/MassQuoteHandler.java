@@ -158,7 +158,11 @@ public final class MassQuoteHandler implements CommandHandler {
     }
 
     private void replace(final AccountPosition position, final int orderFlags, final Command command) {
-        cancelOthers(position.quotes);
+        cancelOthers(position.quotes, command.sparesAfter());
+        if (levels.size() == 0) {
+            // Whatever is left has been spared by a late withdrawal, and stays as it is.
+            return;
+        }
         for (int i = 0; i < position.quotes.size(); i++) {
             acceptance.takeOver(position.quotes.get(i), command);
         }
@@ -201,11 +205,11 @@ public final class MassQuoteHandler implements CommandHandler {
         return account.isWithinRate(now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
     }
 
-    private void cancelOthers(final Quotes present) {
+    private void cancelOthers(final Quotes present, final long sparesAfter) {
         int index = 0;
         while (index < present.size()) {
             final EngineOrder order = present.get(index);
-            if (levels.lots(order) != 0) {
+            if (levels.lots(order) != 0 || order.acceptedTime > sparesAfter) {
                 index++;
             } else {
                 execution.cancel(order, CancelReason.MASS_QUOTE, ignoredOutcome);

@@ -161,12 +161,15 @@ public final class ClientIdAliases implements AutoCloseable {
             return first;
         }
         return first.exceptionallyCompose(failure -> findAfter(failure, origin.account(), order.clientOrderId())
-                .thenCompose(found -> found == null || order.isOf(found)
-                        ? CompletableFuture.failedFuture(failure)
-                        : send.apply(
-                                CommandOrigin.ofSession(
-                                        origin.caller(), origin.requestId().part(1), origin.connectionId()),
-                                OrderRef.of(found.orderId()))));
+                .thenCompose(found -> {
+                    if (found == null || order.isOf(found)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    core.entry().requireNotSpared(origin, found);
+                    final CommandOrigin second = CommandOrigin.ofSession(
+                            origin.caller(), origin.requestId().part(1), origin.connectionId());
+                    return send.apply(second.at(origin.time()), OrderRef.of(found.orderId()));
+                }));
     }
 
     @Override

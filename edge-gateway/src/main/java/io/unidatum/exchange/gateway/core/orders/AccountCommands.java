@@ -65,6 +65,11 @@ public final class AccountCommands {
         return receipt.events();
     }
 
+    /** Returns the number of orders that a late mass cancel left open, because they are newer than its request. */
+    public static long sparedBy(final Receipt receipt) {
+        return receipt.leaves();
+    }
+
     /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
         final EncodedCommand.Header header = quote.levels().isEmpty()
@@ -164,8 +169,10 @@ public final class AccountCommands {
      */
     public CompletableFuture<Receipt> limits(
             final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
-        final CommandOrigin forSubAccount =
-                new CommandOrigin(origin.caller().actingFor(subAccount), origin.requestId(), 0).inTurn(origin.turn());
+        final CommandOrigin forSubAccount = new CommandOrigin(
+                        origin.caller().actingFor(subAccount), origin.requestId(), 0)
+                .inTurn(origin.turn())
+                .at(origin.time());
         return send(EncodedCommand.limits(change(origin.account(), forSubAccount), limits), RejectTable::ofManagement);
     }
 

@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -44,6 +45,7 @@ public final class CommandSender {
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
     private final MinNotionalRule minNotional;
+    private final CommandDeadlines deadlines;
 
     /**
      * Creates a sender.
@@ -65,6 +67,8 @@ public final class CommandSender {
         this.admission = admission;
         this.reserve = reserve;
         this.minNotional = minNotional;
+        this.deadlines =
+                new CommandDeadlines(client::clusterTimeNs, client::clusterTimeAheadMs, minNotional::encodingVersion);
         this.roundTrips = roundTrips;
         this.leaderTimeoutNs = leaderTimeout.toNanos();
         this.timeoutNs = timeout.toNanos();
@@ -84,12 +88,28 @@ public final class CommandSender {
     EncodedCommand.Header header(
             final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
         admission.admit(origin, access, orders, fingerprint);
-        return new EncodedCommand.Header(
-                origin,
-                origin.isReplayOnly()
-                        ? ValidUntil.REPLAY_ONLY
-                        : client.clusterTimeNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos(),
-                identity(origin));
+        if (origin.isReplayOnly()) {
+            return new EncodedCommand.Header(origin, ValidUntil.REPLAY_ONLY, ValidUntil.REPLAY_ONLY, identity(origin));
+        }
+        final RequestTime time = origin.time();
+        return new EncodedCommand.Header(origin, deadlines.ofOrder(time), deadlines.ofCancel(time), identity(origin));
+    }
+
+    /** Whether a cancel must leave an order open that was placed at the given cluster time. */
+    boolean spares(final CommandOrigin cancel, final long placedNs) {
+        return deadlines.spares(cancel.time(), placedNs);
+    }
+
+    /** Returns how much longer than the deduplication window the cluster remembers a request. */
+    long extraMemoryMs(final CommandOrigin origin) {
+        return minNotional.encodingVersion() >= EncodingVersions.DEADLINES
+                ? origin.time().windowMs()
+                : 0;
+    }
+
+    /** Lets a pre-encoded cancel take effect although it is late, if the cluster is too old to do so by itself. */
+    public void renewIfLateCancel(final MutableDirectBuffer command, final int offset) {
+        deadlines.renewIfLateCancel(command, offset);
     }
 
     private CommandIdentity identity(final CommandOrigin origin) {
@@ -115,7 +135,7 @@ public final class CommandSender {
             return CompletableFuture.failedFuture(
                     RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
         }
-        if (isWithoutLeader()) {
+        if (isWithoutLeader() && !awaitsSession(List.of(command))) {
             return CompletableFuture.failedFuture(noLeader());
         }
         final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
@@ -172,7 +192,7 @@ public final class CommandSender {
             length += commands.get(i).length();
         }
         final ApiException failure;
-        if (isWithoutLeader()) {
+        if (isWithoutLeader() && !awaitsSession(commands)) {
             failure = noLeader();
         } else {
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[length]);
@@ -217,7 +237,9 @@ public final class CommandSender {
             return refusal;
         }
         final long leftNs = validUntilNs - client.clusterTimeNs();
-        final long lifeNs = Math.max(MIN_TIMEOUT_NS, Math.min(MAX_TIMEOUT_NS, leftNs));
+        // A cancel takes effect after its validUntil too, so it is given time to outlast an election.
+        final long minLifeNs = reducesRisk && RiskReduction.isCancel(commands, offset) ? timeoutNs : MIN_TIMEOUT_NS;
+        final long lifeNs = Math.max(minLifeNs, Math.min(MAX_TIMEOUT_NS, leftNs));
         final boolean isSent = count == 1
                 ? offer(caller.account(), commands, offset, length, lifeNs, listeners[0])
                 : offerAll(
@@ -324,6 +346,12 @@ public final class CommandSender {
     private boolean isWithoutLeader() {
         final ClusterClientStatus status = client.status();
         return !status.connected() && status.lastAnswerAgeNs() > leaderTimeoutNs;
+    }
+
+    /** After a pause of this process, the cluster's silence says nothing about it, so cancels wait for a session. */
+    private boolean awaitsSession(final List<EncodedCommand> commands) {
+        return client.isResuming()
+                && commands.stream().allMatch(command -> RiskReduction.isCancel(command.buffer(), 0));
     }
 
     private static final class Outcome implements CommandListener {

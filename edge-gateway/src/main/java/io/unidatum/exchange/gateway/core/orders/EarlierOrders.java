@@ -123,7 +123,7 @@ public final class EarlierOrders {
     }
 
     private long windowStartNs() {
-        return entry.clusterTimeNs() - OrderEntry.DEDUPLICATION_WINDOW.toNanos();
+        return entry.clusterTimeNs() - OrderEntry.RETRY_REACH.toNanos();
     }
 
     private boolean isRecent(final List<OrderRecord> orders) {

@@ -31,14 +31,16 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
                 ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The header of every command, with the cluster time after which it must have no effect. */
-    record Header(CommandOrigin origin, long validUntilNs, CommandIdentity identity) {
+    /** The header of every command. Cancels have a validUntil of their own, because they may be late. */
+    record Header(CommandOrigin origin, long validUntil, long cancelValidUntil, CommandIdentity identity) {
         /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
             return new Header(
                     new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId())
-                            .inTurn(origin.turn()),
-                    validUntilNs,
+                            .inTurn(origin.turn())
+                            .at(origin.time()),
+                    validUntil,
+                    cancelValidUntil,
                     identity);
         }
 
@@ -48,7 +50,11 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
                     .account(origin.caller().account())
                     .actor(origin.caller().apiKeyId())
                     .connectionId(origin.connectionId())
-                    .validUntil(validUntilNs);
+                    .validUntil(validUntil);
+        }
+
+        private CommandEncoder cancelEncoder(final int capacity) {
+            return encoder(capacity).validUntil(cancelValidUntil);
         }
     }
 
@@ -104,7 +110,7 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
     }
 
     static EncodedCommand cancel(final Header header, final OrderRef target) {
-        final CommandEncoder command = header.encoder(CAPACITY);
+        final CommandEncoder command = header.cancelEncoder(CAPACITY);
         command.cancelOrder().orderId(target.orderId()).clientOrderId(target.clientOrderId());
         return of(header, command);
     }
@@ -122,19 +128,20 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
 
     /** Encodes a mass cancel. Instrument 0 matches all instruments, and NULL_VAL both sides. */
     static EncodedCommand massCancel(final Header header, final int instrumentId, final Side side) {
-        final CommandEncoder command = header.encoder(CAPACITY);
+        final CommandEncoder command = header.cancelEncoder(CAPACITY);
         command.massCancel().instrumentId(instrumentId).side(side);
         return of(header, command);
     }
 
     static EncodedCommand firmMassCancel(final Header header, final int instrumentId, final Side side) {
-        final CommandEncoder command = header.encoder(CAPACITY);
+        final CommandEncoder command = header.cancelEncoder(CAPACITY);
         command.firmMassCancel().instrumentId(instrumentId).side(side);
         return of(header, command);
     }
 
     static EncodedCommand massQuote(final Header header, final QuoteRequest quote) {
-        final CommandEncoder command = header.encoder(GROUP_CAPACITY);
+        final CommandEncoder command =
+                quote.levels().isEmpty() ? header.cancelEncoder(GROUP_CAPACITY) : header.encoder(GROUP_CAPACITY);
         final MassQuoteEncoder encoder = command.massQuote();
         encoder.instrumentId(quote.instrument().instrumentId()).selfTradePrevention(quote.prevention());
         encoder.flags()
@@ -150,7 +157,7 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
     }
 
     static EncodedCommand killSwitch(final Header header, final String reason) {
-        final CommandEncoder command = header.encoder(CAPACITY);
+        final CommandEncoder command = header.cancelEncoder(CAPACITY);
         command.killSwitch().reason(reason);
         return of(header, command);
     }

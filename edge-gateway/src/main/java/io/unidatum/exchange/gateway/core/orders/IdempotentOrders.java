@@ -35,15 +35,13 @@ public final class IdempotentOrders {
      */
     private static final int MAX_REJECTS = 8;
 
-    private static final int WAIT_SECONDS = (int) OrderEntry.DEDUPLICATION_WINDOW.toSeconds();
-
     private final OrderEntry entry;
     private final InstrumentDirectory instruments;
     private final SaleByAmount sales;
     private final EarlierOrders earlier;
 
     /** An election prolongs the time for which the cluster remembers a request. */
-    private final RecentRequestIds recentIds = new RecentRequestIds(2 * WAIT_SECONDS);
+    private final RecentRequestIds recentIds = new RecentRequestIds(2 * (int) OrderEntry.RETRY_REACH.toSeconds());
 
     public IdempotentOrders(
             final OrderEntry entry,
@@ -257,10 +255,11 @@ public final class IdempotentOrders {
             return outcomeOf(replay);
         }
         if (rejects == MAX_REJECTS) {
+            final int waitSeconds = entry.secondsRemembered(retry.request().origin(key));
             final String message = "this order was refused " + MAX_REJECTS + " times under this id ("
-                    + RejectTable.of(reject.rejectReason()).message() + "): change the id, or wait " + WAIT_SECONDS
+                    + RejectTable.of(reject.rejectReason()).message() + "): change the id, or wait " + waitSeconds
                     + " s";
-            throw ApiError.rateLimited(message, WAIT_SECONDS);
+            throw ApiError.rateLimited(message, waitSeconds);
         }
         return attempt(retry, keyAfterReject(key, reject), rejects + 1);
     }

@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,10 +31,13 @@ import java.util.stream.IntStream;
  */
 public final class OrderEntry {
     /**
-     * The cluster's deduplication window, and thus the lifetime of an Idempotency-Key. It exceeds both the order
-     * timeout and the 20 s in which a signature is accepted, with a margin for clock skew between gateways.
+     * The least time for which the cluster remembers a request, and thus the lifetime of an Idempotency-Key. From
+     * encoding version 12 on, it starts at the request's deadline, so a retry that is made within it may be delayed.
      */
-    public static final Duration DEDUPLICATION_WINDOW = Duration.ofSeconds(25);
+    public static final Duration DEDUPLICATION_WINDOW = Duration.ofNanos(ProtocolLimits.RETRY_PERIOD_NS);
+
+    /** How long after the first attempt a retry that was made in time can reach the cluster. */
+    static final Duration RETRY_REACH = DEDUPLICATION_WINDOW.plusMillis(RequestTime.MAX_WINDOW_MS);
 
     static final Duration VIEW_WAIT = Duration.ofSeconds(2);
 
@@ -75,6 +79,13 @@ public final class OrderEntry {
     /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return sender.clusterTimeNs();
+    }
+
+    /** Returns the number of seconds after which the cluster has forgotten a request that it has just answered. */
+    int secondsRemembered(final CommandOrigin origin) {
+        return (int) DEDUPLICATION_WINDOW
+                .plusMillis(sender.extraMemoryMs(origin) + 999)
+                .toSeconds();
     }
 
     /** Whether this gateway remembers having sent an order under the same request id. */
@@ -216,6 +227,17 @@ public final class OrderEntry {
     public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderRef target) {
         return sender.send(EncodedCommand.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
                 .thenCompose(result -> changed(target, result));
+    }
+
+    /**
+     * Checks an order that the gateway has found by a name that clients can reuse, before it is cancelled by order id.
+     *
+     * @throws ApiException UNKNOWN_ORDER if the cancel is late, and the order was placed after the client's time.
+     */
+    public void requireNotSpared(final CommandOrigin cancel, final OrderRecord found) {
+        if (sender.spares(cancel, found.createdNs())) {
+            throw RejectTable.of(RejectReason.UNKNOWN_ORDER).exception();
+        }
     }
 
     /** Cancels an open order. Fails without effect if the order belongs to another instrument. */

@@ -12,8 +12,21 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * @param events the number of events caused.
  * @param sequence the sequence of the last event, or 0 if none.
  * @param timeNs the cluster time of execution.
+ * @param leaves the open quantity of an order, or the number of orders that a mass cancel has spared.
  */
-public record Receipt(long id, RejectReason rejectReason, boolean replayed, long events, long sequence, long timeNs) {
+public record Receipt(
+        long id, RejectReason rejectReason, boolean replayed, long events, long sequence, long timeNs, long leaves) {
+    /** Creates the receipt of a command that leaves nothing open. */
+    public Receipt(
+            final long id,
+            final RejectReason rejectReason,
+            final boolean replayed,
+            final long events,
+            final long sequence,
+            final long timeNs) {
+        this(id, rejectReason, replayed, events, sequence, timeNs, 0);
+    }
+
     static Receipt of(final CommandResult result) {
         return new Receipt(
                 result.orderId(),
@@ -21,7 +34,8 @@ public record Receipt(long id, RejectReason rejectReason, boolean replayed, long
                 result.replayed(),
                 result.lastSequence() == 0 ? 0 : result.lastSequence() - result.firstSequence() + 1,
                 result.lastSequence(),
-                result.time());
+                result.time(),
+                result.leavesQuantity());
     }
 
     /** Returns the sequence of the command's first event. */

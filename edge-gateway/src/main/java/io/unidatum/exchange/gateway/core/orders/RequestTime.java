@@ -4,7 +4,7 @@ package io.unidatum.exchange.gateway.core.orders;
  * When a request was made, and for how long it may take effect. Its deadline holds for every command that the request
  * causes, however long it waits in a socket, in the gateway or for a leader.
  *
- * @param epochMs real time, as on this gateway's clock. {@link CommandSender} converts it to cluster time.
+ * @param epochMs real time, as on this gateway's clock. {@link CommandDeadlines} converts it to cluster time.
  * @param windowMs the time from then until the deadline. A longer one than {@link #MAX_WINDOW_MS} is capped.
  * @param isFromClient whether the client stated the time. Only then does a late cancel spare newer orders.
  */
@@ -12,13 +12,14 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
     /** The window of a request that names none. It leaves 5 s to a client whose clock is 10 s behind. */
     public static final long DEFAULT_WINDOW_MS = 15_000;
 
-    /** The longest window. It is 5 s shorter than the cluster's memory, for the skew between gateways' clocks. */
+    /** The longest window. It is 5 s shorter than the cluster's shortest memory, for the skew between gateways. */
     public static final long MAX_WINDOW_MS = 20_000;
 
     /** How far a client's clock may be ahead. A protocol must refuse orders with a later time. */
     public static final long MAX_AHEAD_MS = 10_000;
 
     public RequestTime {
+        epochMs = Math.max(0, epochMs);
         windowMs = Math.max(0, Math.min(windowMs, MAX_WINDOW_MS));
     }
 

@@ -263,6 +263,7 @@ final class BinaryCommandHandler {
         for (int i = 0; i < count; i++) {
             CommandGate.stamp(
                     buffer, position, session.caller.account(), session.caller.apiKeyId(), session.connectionId);
+            sender.renewIfLateCancel(buffer, position);
             final PendingResponse response = taken[i];
             response.session = session;
             response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);

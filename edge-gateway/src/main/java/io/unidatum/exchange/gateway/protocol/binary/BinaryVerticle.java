@@ -76,6 +76,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final List<BinarySession> dirty = new ArrayList<>();
     private Context loop;
     private NetServer server;
+    private long previousTickNs = System.nanoTime();
     private long shortestHeartbeatNs = Long.MAX_VALUE;
     private volatile int port;
     private volatile int sessions;
@@ -340,6 +341,7 @@ public final class BinaryVerticle extends VerticleBase {
                 }
             }
         }
+        previousTickNs = nowNs;
         flush();
     }
 
@@ -348,7 +350,8 @@ public final class BinaryVerticle extends VerticleBase {
         final boolean isStale = cluster.isStale(nowNs, intervalNs, session.eventsAfter >= 0);
         shortestHeartbeatNs = Math.min(shortestHeartbeatNs, intervalNs);
         queries.sendChangedMarkets(session);
-        if (nowNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
+        // After a pause of the gateway, this tick runs before the input that has waited is read, cancels included.
+        if (previousTickNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
             session.end(LogoutReason.HEARTBEAT_TIMEOUT, "silent for three heartbeat intervals");
         } else if (!keys.isUnchanged(session.caller)) {
             session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");

@@ -84,6 +84,7 @@ public final class PreviewMarket {
         final EncodedCommand.Header header = new EncodedCommand.Header(
                 new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0),
                 timeNs,
+                timeNs,
                 CommandIdentity.REQUEST_ID);
         final EncodedCommand test = EncodedCommand.test(header, EncodedCommand.newOrder(header, order));
         machine.onCommand(timeNs, gateway, test.buffer(), 0, test.length());

@@ -27,7 +27,8 @@ final class ModelCancels {
         final CancelOrderDecoder d = command.read(new CancelOrderDecoder());
         final ModelAccount account = rules.account(command.account);
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
-        Rejected.when(order == null, RejectReason.UNKNOWN_ORDER);
+        Rejected.when(
+                order == null || d.orderId() == 0 && command.spares(order, state.time), RejectReason.UNKNOWN_ORDER);
         exchange.outcome.about(order);
         exchange.matching.cancel(order, command.role == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER);
     }
@@ -52,9 +53,14 @@ final class ModelCancels {
             return;
         }
         final CancelReason reason = operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
-        cancelAll(fits.and(o -> everybody || o.account == account), reason);
+        final Predicate<ModelOrder> spared = o -> command.spares(o, state.time);
+        final Predicate<ModelOrder> hit = fits.and(spared.negate());
+        exchange.outcome.leaves = state.orders(fits.and(spared))
+                .filter(o -> o.account == account || firm && o.account.master == account)
+                .count();
+        cancelAll(hit.and(o -> everybody || o.account == account), reason);
         if (firm) {
-            exchange.firms.subAccounts(account).forEach(sub -> cancelAll(fits.and(o -> o.account == sub), reason));
+            exchange.firms.subAccounts(account).forEach(sub -> cancelAll(hit.and(o -> o.account == sub), reason));
         }
     }
 

@@ -97,6 +97,30 @@ final class ModelCommand {
         return text.matches("[ -~]*\0*");
     }
 
+    /** Whether validUntil holds the request's time and window. */
+    boolean hasWindow() {
+        return validUntil < Long.MIN_VALUE + (1L << 60);
+    }
+
+    /** The last time at which the command is in time, if windows are enabled. */
+    long deadline() {
+        return hasWindow() ? (madeMs() + (validUntil & 0xffff)) * 1_000_000 : validUntil;
+    }
+
+    /** Whether a cancel that is executed at the given time leaves an order open. */
+    boolean spares(final ModelOrder order, final long now) {
+        if (deadline() >= now) {
+            return false;
+        }
+        return hasWindow()
+                ? (validUntil >>> 59 & 1) == 1 && order.acceptedTime / 1_000_000 > madeMs()
+                : order.acceptedTime > validUntil;
+    }
+
+    private long madeMs() {
+        return validUntil << 5 >>> 21;
+    }
+
     /** Returns a copy of the command's bytes with validUntil zeroed. */
     byte[] content() {
         final byte[] content = bytes.clone();

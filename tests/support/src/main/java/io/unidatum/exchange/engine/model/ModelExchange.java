@@ -292,7 +292,7 @@ public final class ModelExchange implements ExchangeFacts {
         if (!remembered.isSame(command)) {
             return reject(command, RejectReason.REQUEST_ID_REUSED);
         }
-        remembered.validUntil = Math.max(remembered.validUntil, command.validUntil);
+        remembered.validUntil = Math.max(remembered.validUntil, rememberUntil(command));
         return remembered.outcome.encode(command, true);
     }
 
@@ -314,16 +314,27 @@ public final class ModelExchange implements ExchangeFacts {
         } else if (!commands.mayBeSentBy(command, command.role)) {
             return RejectReason.NOT_AUTHORISED;
         }
-        if (command.validUntil == ValidUntil.REPLAY_ONLY
-                && state.encodingVersion >= 9
-                && !command.isNumbered
-                && requests.find(command) != null) {
-            return RejectReason.NONE;
+        final long deadline = state.encodingVersion >= 12 ? command.deadline() : command.validUntil;
+        if (deadline < state.time) {
+            return mayBeLate(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
         }
-        if (command.validUntil < state.time) {
-            return RejectReason.EXPIRED_COMMAND;
+        return deadline - state.time > MAX_AHEAD ? RejectReason.VALID_UNTIL_TOO_FAR : RejectReason.NONE;
+    }
+
+    private boolean mayBeLate(final ModelCommand command) {
+        if (!command.isNumbered && requests.find(command) != null) {
+            return state.encodingVersion >= (command.validUntil == ValidUntil.REPLAY_ONLY ? 9 : 12);
         }
-        return command.validUntil - state.time > MAX_AHEAD ? RejectReason.VALID_UNTIL_TOO_FAR : RejectReason.NONE;
+        return state.encodingVersion >= 12
+                && command.role == Role.GATEWAY
+                && (command.validUntil > 0 || command.hasWindow())
+                && ModelRequests.isCancel(command);
+    }
+
+    private long rememberUntil(final ModelCommand command) {
+        return state.encodingVersion >= 12
+                ? requests.rememberUntil(command, state.time, capacity.limits())
+                : command.validUntil;
     }
 
     private byte[] carryOut(final ModelCommand command, final ModelRequests.Room room) {
@@ -351,8 +362,8 @@ public final class ModelExchange implements ExchangeFacts {
                 && outcome.reason != RejectReason.OVERLOADED
                 && outcome.reason != RejectReason.DEPOSIT_NOT_CHECKED
                 && !outcome.reason.name().endsWith("_CAPACITY");
-        if (remembered && room != null) {
-            requests.remember(command, outcome, room);
+        if (remembered && room != null && rememberUntil(command) >= state.time) {
+            requests.remember(command, outcome, rememberUntil(command), room);
         }
         return outcome.encode(command, false);
     }

@@ -66,6 +66,7 @@ final class ModelMassQuotes {
         checkShape(quotes);
         final List<ModelOrder> present = state.orders(
                         o -> o.account == account && o.instrument == instrument && o.massQuote)
+                .filter(o -> !command.spares(o, state.time))
                 .toList();
         final List<ModelOrder> levels = List.copyOf(quotes);
         quotes.removeIf(q -> skips && instrument.status != InstrumentStatus.AUCTION && wouldTake(q, present));

@@ -34,6 +34,12 @@ final class ModelRequests {
             SetDeadManTimerDecoder.TEMPLATE_ID,
             SetFirmDeadManTimerDecoder.TEMPLATE_ID);
 
+    private static final Set<Integer> CANCELS = Set.of(
+            CancelOrderDecoder.TEMPLATE_ID,
+            MassCancelDecoder.TEMPLATE_ID,
+            FirmMassCancelDecoder.TEMPLATE_ID,
+            KillSwitchDecoder.TEMPLATE_ID);
+
     record Id(long high, long low) {}
 
     /**
@@ -80,6 +86,23 @@ final class ModelRequests {
                         && command.read(new MassQuoteDecoder()).quotes().count() == 0;
     }
 
+    static boolean isCancel(final ModelCommand command) {
+        return CANCELS.contains(command.templateId)
+                || command.templateId == MassQuoteDecoder.TEMPLATE_ID && isProtective(command);
+    }
+
+    /** The time until which a request is remembered from encoding version 12 on. */
+    long rememberUntil(final ModelCommand command, final long now, final Capacity limits) {
+        if (command.hasWindow()) {
+            return Math.max(now, command.deadline()) + 25 * ModelState.SECOND;
+        }
+        final boolean isDoubled = command.role == Role.GATEWAY
+                && !isProtective(command)
+                && command.validUntil >= now
+                && size() < limits.requests() / 4;
+        return isDoubled ? now + 2 * (command.validUntil - now) : command.validUntil;
+    }
+
     /** Returns the capacity in which to store a request, or null if none is available. */
     Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
         final long reserve = limits.reserve(Resource.REQUESTS);
@@ -100,10 +123,10 @@ final class ModelRequests {
         return requests.values().stream().filter(r -> r.room.equals(room)).count();
     }
 
-    void remember(final ModelCommand command, final ModelOutcome outcome, final Room room) {
+    void remember(final ModelCommand command, final ModelOutcome outcome, final long until, final Room room) {
         requests.put(
                 new Id(command.requestIdHigh, command.requestIdLow),
-                new Remembered(command.content(), outcome, command.validUntil, room));
+                new Remembered(command.content(), outcome, until, room));
     }
 
     int size() {

@@ -5,7 +5,7 @@ import io.unidatum.exchange.benchmarks.Settings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Offers the promised number of orders per second of cluster time, with the validity that gateways give, and with the
+ * Offers the promised number of orders per second of cluster time, with a validity of 25 s, and with the
  * cancels that bound the book. It fails if any command is refused. The CPU time includes the cancels and the warm-up.
  */
 final class Endurance {

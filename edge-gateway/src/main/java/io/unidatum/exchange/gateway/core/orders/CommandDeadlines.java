@@ -1,0 +1,110 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.RiskReduction;
+import io.unidatum.exchange.protocol.ValidUntil;
+import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
+import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import java.nio.ByteOrder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Turns the time of a request into the validUntil of its commands. Cluster time may be hours from real time, so only
+ * the request's age is carried over. Thread safe.
+ *
+ * <p>From encoding version 12 on, the state machine decides what is late. An older cluster has one time for both the
+ * deadline and the end of its memory. That time is spent on the memory, and lateness is decided here.
+ */
+final class CommandDeadlines {
+    private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
+
+    /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
+    private static final long MAX_LIFE_MS = 28_000;
+
+    /** Cluster time that is further ahead than this is catching up, and may run slow by one part in 16. */
+    private static final long IN_STEP_MS = 2_000;
+
+    private static final long SLOWING_DIVISOR = 16;
+
+    private final LongSupplier clusterTimeNs;
+    private final LongSupplier clusterAheadMs;
+    private final IntSupplier encodingVersion;
+
+    CommandDeadlines(
+            final LongSupplier clusterTimeNs, final LongSupplier clusterAheadMs, final IntSupplier encodingVersion) {
+        this.clusterTimeNs = clusterTimeNs;
+        this.clusterAheadMs = clusterAheadMs;
+        this.encodingVersion = encodingVersion;
+    }
+
+    /** Returns the validUntil of a command that must not be executed after its deadline. */
+    long ofOrder(final RequestTime time) {
+        final long nowMs = System.currentTimeMillis();
+        if (!isEnforcedByCluster()) {
+            return time.isLate(nowMs) ? ValidUntil.REPLAY_ONLY : endOfMemoryNs();
+        }
+        final long madeMs = Math.min(time.epochMs(), nowMs + MAX_LIFE_MS - time.windowMs());
+        return ValidUntil.window(madeMs + clusterAheadMs.getAsLong(), time.windowMs(), time.isFromClient());
+    }
+
+    /** Returns the validUntil of a command that is executed however late it is. */
+    long ofCancel(final RequestTime time) {
+        if (!isEnforcedByCluster()) {
+            return endOfMemoryNs();
+        }
+        final long nowMs = System.currentTimeMillis();
+        return time.isLate(nowMs) ? ValidUntil.window(lateTimeMs(time, nowMs), 0, time.isFromClient()) : ofOrder(time);
+    }
+
+    /** Whether a cancel must leave an order open that was placed at the given cluster time. */
+    boolean spares(final RequestTime time, final long placedNs) {
+        final long nowMs = System.currentTimeMillis();
+        return time.isFromClient()
+                && time.isLate(nowMs)
+                && TimeUnit.NANOSECONDS.toMillis(placedNs) > lateTimeMs(time, nowMs);
+    }
+
+    /** Gives a client's own cancel a new validUntil if it has expired, and the cluster would reject it for that. */
+    void renewIfLateCancel(final MutableDirectBuffer command, final int offset) {
+        if (!isEnforcedByCluster()
+                && RiskReduction.isCancel(command, offset)
+                && command.getLong(offset + VALID_UNTIL, ByteOrder.LITTLE_ENDIAN) < clusterTimeNs.getAsLong()
+                && !isTombstone(command, offset)) {
+            command.putLong(offset + VALID_UNTIL, endOfMemoryNs(), ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    /**
+     * Whether this is the cancel of no order with which BinaryClient occupies an order's request id. If it were stored
+     * after the order had been forgotten, the client would conclude that the order was never executed.
+     */
+    private static boolean isTombstone(final DirectBuffer command, final int offset) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command, offset);
+        return header.templateId() == CancelOrderDecoder.TEMPLATE_ID
+                && header.blockLength() >= CancelOrderDecoder.BLOCK_LENGTH
+                && command.getLong(offset + BLOCK + CancelOrderDecoder.orderIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
+                        == Long.MAX_VALUE;
+    }
+
+    /** Returns the cluster time of a late request. In doubt it errs towards the present, so that more is cancelled. */
+    private long lateTimeMs(final RequestTime time, final long nowMs) {
+        final long aheadMs = clusterAheadMs.getAsLong();
+        final long slowingMs = aheadMs > IN_STEP_MS ? (nowMs - time.epochMs()) / SLOWING_DIVISOR : 0;
+        return time.epochMs() + aheadMs + slowingMs;
+    }
+
+    private boolean isEnforcedByCluster() {
+        return encodingVersion.getAsInt() >= EncodingVersions.DEADLINES;
+    }
+
+    private long endOfMemoryNs() {
+        return clusterTimeNs.getAsLong() + ProtocolLimits.RETRY_PERIOD_NS;
+    }
+}

@@ -1,0 +1,51 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.ValidUntil;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Tests the deadlines that a gateway gives to a cluster whose time is eight hours ahead. */
+class CommandDeadlinesTest {
+    private static final long MILLI = 1_000_000;
+    private static final long AHEAD_MS = TimeUnit.HOURS.toMillis(8);
+
+    private final long nowMs = System.currentTimeMillis();
+    private final long clusterNs = (nowMs + AHEAD_MS) * MILLI;
+    private final RequestTime late = RequestTime.ofClient(nowMs - 32_000, 5_000);
+
+    private int version = EncodingVersions.DEADLINES;
+
+    private final CommandDeadlines deadlines = new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> version);
+
+    @Test
+    void shouldStartTheDeadlineAtTheClientsTimeAndCapItsWindow() {
+        assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(RequestTime.ofClient(nowMs - 3_000, 60_000))))
+                .isEqualTo(clusterNs + 17_000 * MILLI);
+        assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(late))).isEqualTo(clusterNs - 27_000 * MILLI);
+    }
+
+    @Test
+    void shouldNotSpareOrdersThatAreOlderThanALateCancelAlthoughClusterTimeRunsSlow() {
+        final long madeNs = clusterNs - 30_000 * MILLI;
+
+        assertThat(ValidUntil.sparesAfterNs(deadlines.ofCancel(late))).isBetween(madeNs, clusterNs);
+        assertThat(deadlines.spares(late, madeNs)).isFalse();
+        assertThat(deadlines.spares(late, clusterNs)).isTrue();
+        assertThat(deadlines.spares(RequestTime.notBefore(late.epochMs()), clusterNs))
+                .isFalse();
+    }
+
+    @Test
+    void shouldOnlyAskAnOlderClusterForTheOutcomeOfALateOrderButSendALateCancel() {
+        version = EncodingVersions.GROUPS;
+        final long remembered = clusterNs + ProtocolLimits.RETRY_PERIOD_NS;
+
+        assertThat(deadlines.ofOrder(late)).isEqualTo(ValidUntil.REPLAY_ONLY);
+        assertThat(deadlines.ofCancel(late)).isEqualTo(remembered);
+        assertThat(deadlines.ofOrder(RequestTime.ofClient(nowMs + 10_000))).isEqualTo(remembered);
+    }
+}
