@@ -153,7 +153,8 @@ components:
             type: {type: string, enum: [place]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: &idempotencyKey {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it is sent within 14 s"}
+            timestamp: &timestamp {type: integer, format: int64, description: "When the message was sent, in milliseconds since 1970. An order expires 10 s later. A cancel that arrives later than that spares newer orders. Send it only if welcome has timestamp_window_ms"}
             order: {$ref: "./openapi.yaml#/components/schemas/NewOrder"}
     PlaceOco:
       summary: Place two orders of which one cancels the other
@@ -166,7 +167,8 @@ components:
             type: {type: string, enum: [place_oco]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             order: {$ref: "./openapi.yaml#/paths/~1api~1v1~1orders~1oco/post/requestBody/content/application~1json/schema"}
     Amend:
       summary: Amend the order with this order_id or client_order_id
@@ -179,7 +181,8 @@ components:
             type: {type: string, enum: [amend]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             order_id: {type: string}
             client_order_id: {type: string}
             price: {$ref: "./openapi.yaml#/components/schemas/Amount"}
@@ -196,7 +199,8 @@ components:
             type: {type: string, enum: [cancel]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             order_id: {type: string}
             client_order_id: {type: string}
             symbol: {type: string}
@@ -211,7 +215,8 @@ components:
             type: {type: string, enum: [cancel_all]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             symbol: {type: string}
             side: {$ref: "./openapi.yaml#/components/schemas/Side"}
             firm: {type: boolean, description: "For a master account: include all sub-accounts"}
@@ -226,7 +231,8 @@ components:
             type: {type: string, enum: [set_maker_protection]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             symbol: {type: string}
             quantity: {$ref: "./openapi.yaml#/components/schemas/Amount"}
             window_ms: {$ref: "./openapi.yaml#/components/schemas/NewMakerProtection/properties/window_ms"}
@@ -242,7 +248,8 @@ components:
             type: {type: string, enum: [quote]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             symbol: {type: string}
             bids: {$ref: "./openapi.yaml#/components/schemas/Levels"}
             asks: {$ref: "./openapi.yaml#/components/schemas/Levels"}
@@ -261,7 +268,8 @@ components:
             type: {type: string, enum: [batch]}
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
-            idempotency_key: {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it reaches the exchange within 25 s"}
+            idempotency_key: *idempotencyKey
+            timestamp: *timestamp
             orders: {type: array, items: {$ref: "./openapi.yaml#/components/schemas/BatchEntry"}}
     Welcome:
       summary: The first message of each connection
@@ -276,6 +284,7 @@ components:
             channels: {type: array, items: {type: string}}
             connection_id: {type: string, description: "What the signature of auth covers"}
             heartbeat_seconds: {type: number}
+            timestamp_window_ms: {type: integer, description: "How long an order is valid after its timestamp. A gateway that omits this refuses that field"}
             development_mode: {type: boolean}
             simulated_traders: {type: boolean, description: Present only on a development exchange with simulated traders}
             version: {type: string}

@@ -11,6 +11,12 @@ import java.util.function.Predicate;
  * safe.
  */
 public final class Authenticator {
+    /**
+     * How long the signature of a cancel is accepted. Its replay cannot reach newer orders, but it reveals an order's
+     * state and uses up the account's limit on cancels.
+     */
+    public static final long LATE_CANCEL_MS = 10 * 60_000;
+
     private final KeyCheck keys;
     private final TestAccounts testAccounts;
     private final LongSupplier clockMs;

@@ -70,6 +70,11 @@ public final class AccountCommands {
         return receipt.leaves();
     }
 
+    /** Whether a late mass cancel or empty quote spares the orders that were placed after its time. */
+    public boolean sparesNewerOrders() {
+        return sender.supportsDeadlines();
+    }
+
     /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
         final EncodedCommand.Header header = quote.levels().isEmpty()

@@ -324,6 +324,10 @@ public final class CommandSender {
         return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
+    boolean supportsDeadlines() {
+        return minNotional.encodingVersion() >= EncodingVersions.DEADLINES;
+    }
+
     boolean supportsReplace() {
         return minNotional.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }

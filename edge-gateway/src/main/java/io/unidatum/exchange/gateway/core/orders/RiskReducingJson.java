@@ -15,10 +15,18 @@ public final class RiskReducingJson {
 
     public static boolean isBatchOfCancels(final JsonNode batch) {
         for (final JsonNode entry : batch.path("orders")) {
-            if (!OrderEnums.normal(entry.path("op").asText()).equals("cancel")) {
+            if (!isCancel(entry)) {
                 return false;
             }
         }
         return true;
+    }
+
+    public static boolean hasCancel(final JsonNode batch) {
+        return batch.path("orders").valueStream().anyMatch(RiskReducingJson::isCancel);
+    }
+
+    private static boolean isCancel(final JsonNode entry) {
+        return OrderEnums.normal(entry.path("op").asText()).equals("cancel");
     }
 }

@@ -15,8 +15,10 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
@@ -34,6 +36,7 @@ final class ApiRequest {
     /** The routing context key of the authenticated account. */
     static final String ACCOUNT = "account";
 
+    private static final String CLIENT_TIME = "X-Client-Time";
     private static final int MAX_DIGITS = 19;
     private static final int MAX_EMPTY_BODY = 16;
     private static final MultiMap NO_QUERY = MultiMap.caseInsensitiveMultiMap();
@@ -44,23 +47,32 @@ final class ApiRequest {
 
     private final RoutingContext ctx;
     private final Authenticator authenticator;
+    private final Route route;
     private final byte[] body;
     private final Turn turn;
+    private final long notBeforeMs;
     private final QueryParameters query;
     private final String idempotencyKey;
     private Caller forSubAccount;
 
-    /** Validates the query parameters, the idempotency key and the presence of a body before the endpoint runs. */
+    /**
+     * Validates the query parameters, the idempotency key and the presence of a body before the endpoint runs.
+     *
+     * @param notBeforeMs the time of a request that states none.
+     */
     ApiRequest(
             final RoutingContext ctx,
             final Authenticator authenticator,
             final Route route,
             final byte[] body,
-            final Turn turn) {
+            final Turn turn,
+            final long notBeforeMs) {
         this.ctx = ctx;
         this.authenticator = authenticator;
         this.body = body;
         this.turn = turn;
+        this.route = route;
+        this.notBeforeMs = notBeforeMs;
         this.query =
                 new QueryParameters(ctx.request().query() == null ? NO_QUERY : ctx.queryParams(), route.parameters());
         this.idempotencyKey = RequestId.checkKey(header("Idempotency-Key"));
@@ -83,7 +95,24 @@ final class ApiRequest {
         final Caller caller = access.require(caller());
         final RequestId id = RequestId.of(caller, idempotencyKey);
         RequestTrace.onCommand(ctx, id);
-        return new CommandOrigin(caller, id, connectionId()).inTurn(turn);
+        return new CommandOrigin(caller, id, connectionId()).inTurn(turn).at(requestTime());
+    }
+
+    /** Must follow authentication. A signed request ignores the header, which a third party could have added. */
+    private RequestTime requestTime() {
+        final Credentials credentials = SessionCookie.credentials(ctx.request().headers(), null);
+        if (credentials.hasSignature()) {
+            return RequestSignatures.timeOf(credentials);
+        }
+        final String text = header(CLIENT_TIME);
+        if (text == null) {
+            return RequestTime.notBefore(notBeforeMs);
+        }
+        final RequestTime time = ClientTime.parse(text, CLIENT_TIME, "INVALID_HEADER");
+        if (!RiskReducingRequests.include(ctx, body)) {
+            ClientTime.checkNotAhead(time, CLIENT_TIME, authenticator.nowMs());
+        }
+        return time;
     }
 
     /** Returns the id of the request's logical connection, or 0 if the request does not specify one. */
@@ -222,7 +251,13 @@ final class ApiRequest {
         final Credentials credentials =
                 SessionCookie.credentials(request).from(ClientAddress.of(request, authenticator.isBehindProxy()));
         final Caller caller = RequestSignatures.authenticate(
-                authenticator, credentials, request.method().name(), request.uri(), idempotencyKey, body);
+                authenticator,
+                credentials,
+                request.method().name(),
+                request.uri(),
+                idempotencyKey,
+                body,
+                () -> route.mayBeLate().test(this));
         ctx.put(ACCOUNT, caller.account());
         return caller;
     }

@@ -20,6 +20,7 @@ public final class Endpoints {
     private final List<Route> routes = new ArrayList<>();
     private final MountedApi mounted;
     private final FirmEndpoints firms;
+    private final LateCancels late;
 
     /** Builds the routes. {@code mounted} is an additional API on the same port, or null. */
     public Endpoints(
@@ -33,6 +34,7 @@ public final class Endpoints {
             final MountedApi mounted) {
         this.mounted = mounted;
         this.firms = new FirmEndpoints(core);
+        this.late = new LateCancels(core);
         // Routes are tried in this order.
         addOrders(new OrderEndpoints(core, orders));
         get("/health", health::health);
@@ -89,31 +91,38 @@ public final class Endpoints {
                 .withBody(OrderParser.ORDER_FIELDS)
                 .withoutCommand());
         post("/api/v1/orders/oco", orders::placeOco, OrderParser.OCO_FIELDS);
-        post("/api/v1/orders/batch", orders::batch, BodyFields.BATCH);
+        routes.add(new Route(HttpMethod.POST, "/api/v1/orders/batch", orders::batch)
+                .withBody(BodyFields.BATCH)
+                .evenIfLate(late::inBatch));
         getOfFirm(all, orders::list, SpanParameters.and("status", "symbol", "client_order_id", MIN_SEQUENCE));
         routes.add(new Route(HttpMethod.PUT, all, orders::amendNamed, "order_id", "client_order_id")
                 .withBody(BodyFields.AMENDMENT));
         routes.add(firms.orSubAccount(new Route(
-                HttpMethod.DELETE,
-                all,
-                orders::cancelMany,
-                "order_id",
-                "client_order_id",
-                "symbol",
-                "side",
-                "all",
-                "firm")));
+                        HttpMethod.DELETE,
+                        all,
+                        orders::cancelMany,
+                        "order_id",
+                        "client_order_id",
+                        "symbol",
+                        "side",
+                        "all",
+                        "firm")
+                .evenIfLate(late::ofOrders)));
         getOfFirm(one, orders::get, MIN_SEQUENCE);
         put(one, orders::amend, BodyFields.AMENDMENT);
-        routes.add(firms.orSubAccount(new Route(HttpMethod.DELETE, one, orders::cancel, "symbol")));
+        routes.add(firms.orSubAccount(
+                new Route(HttpMethod.DELETE, one, orders::cancel, "symbol").evenIfLate(request -> true)));
     }
 
     private void addQuotes(final RiskEndpoints risk) {
         for (final String symbol : SYMBOL) {
             final String quotes = "/api/v1/quotes/" + symbol;
-            put(quotes, risk::quote, BodyFields.QUOTE);
+            routes.add(new Route(HttpMethod.PUT, quotes, risk::quote)
+                    .withBody(BodyFields.QUOTE)
+                    .evenIfLate(late::ofQuotes));
             getOfFirm(quotes, risk::quotes, MIN_SEQUENCE);
-            routes.add(firms.orSubAccount(new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes)));
+            routes.add(firms.orSubAccount(
+                    new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes).evenIfLate(late::ofQuotes)));
         }
     }
 

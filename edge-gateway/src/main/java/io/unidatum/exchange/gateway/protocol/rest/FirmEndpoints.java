@@ -62,7 +62,8 @@ record FirmEndpoints(Core core) {
                 endpoint,
                 route.parameters().and(SUB_ACCOUNT),
                 route.fields(),
-                route.sendsCommand());
+                route.sendsCommand(),
+                route.mayBeLate());
     }
 
     CompletableFuture<Reply> list(final ApiRequest request) {

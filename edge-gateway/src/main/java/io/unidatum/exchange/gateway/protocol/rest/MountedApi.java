@@ -19,8 +19,13 @@ public interface MountedApi {
     /** Whether a request takes a turn among the commands of its connection. Its body has not been read yet. */
     boolean sendsCommand(HttpServerRequest http);
 
-    /** Handles a request on an event loop, and must not block. The future may complete on any thread. */
-    CompletableFuture<Reply> serve(HttpServerRequest http, byte[] body, Turn turn, Consumer<RequestId> onCommand);
+    /**
+     * Handles a request on an event loop, and must not block. The future may complete on any thread.
+     *
+     * @param notBeforeMs the time of a request that states none.
+     */
+    CompletableFuture<Reply> serve(
+            HttpServerRequest http, byte[] body, Turn turn, long notBeforeMs, Consumer<RequestId> onCommand);
 
     Reply refusal(ApiError error);
 }

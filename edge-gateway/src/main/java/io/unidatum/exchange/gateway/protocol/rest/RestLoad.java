@@ -35,8 +35,8 @@ public final class RestLoad {
     final AtomicInteger inFlight = new AtomicInteger();
     final OrderBacklog backlog;
     final OrderAdmission admission;
+    final ClientChannels channels;
     private final RiskReserve reserve = new RiskReserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
-    private final ClientChannels channels;
     private final SocketQuota quota;
     private final NanoClock clock;
     private final long quietNs;

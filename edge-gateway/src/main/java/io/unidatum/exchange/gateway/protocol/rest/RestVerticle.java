@@ -105,6 +105,7 @@ public final class RestVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        load.channels.watch(context);
         load.backlog.watchLoop(task -> context.runOnContext(done -> task.run()));
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
         responseTimeouts = new Timeouts(vertx, deadlineMs);
@@ -213,7 +214,7 @@ public final class RestVerticle extends VerticleBase {
                         .putHeader(
                                 "Access-Control-Allow-Headers",
                                 "Content-Type, X-API-Key, X-Timestamp, X-Signature, X-Test-Account, X-Request-Id,"
-                                        + " Idempotency-Key, X-Connection-Id, X-MBX-APIKEY")
+                                        + " Idempotency-Key, X-Connection-Id, X-Client-Time, X-MBX-APIKEY")
                         .putHeader("Access-Control-Max-Age", "600")
                         .setStatusCode(204)
                         .end();
@@ -245,13 +246,19 @@ public final class RestVerticle extends VerticleBase {
 
     private void serve(final RoutingContext ctx, final Route route) {
         final Turn turn = route.sendsCommand() && needsTurns(ctx) ? nextTurn(ctx) : Turn.NONE;
-        serve(ctx, turn, body -> route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body, turn)));
+        final long notBeforeMs = channelOf(ctx).inputAge().onInput();
+        serve(ctx, turn, body -> route.endpoint()
+                .serve(new ApiRequest(ctx, authenticator, route, body, turn, notBeforeMs)));
     }
 
     private void serve(final RoutingContext ctx, final MountedApi mounted) {
         final Turn turn = needsTurns(ctx) && mounted.sendsCommand(ctx.request()) ? nextTurn(ctx) : Turn.NONE;
         ctx.put(MOUNTED_API, mounted);
-        serve(ctx, turn, body -> mounted.serve(ctx.request(), body, turn, id -> RequestTrace.onCommand(ctx, id)));
+        final long notBeforeMs = channelOf(ctx).inputAge().onInput();
+        serve(
+                ctx,
+                turn,
+                body -> mounted.serve(ctx.request(), body, turn, notBeforeMs, id -> RequestTrace.onCommand(ctx, id)));
     }
 
     /**

@@ -31,7 +31,11 @@ public final class ClientChannel {
     /** The approximate size of the buffer objects, promises and queue entries of a pending write. */
     private static final int WRITE_OVERHEAD_BYTES = 256;
 
+    /** How long a connection whose client has gone may take to read what that client had sent. */
+    private static final Duration READ_TO_END = Duration.ofSeconds(10);
+
     private final Channel channel;
+    private final InputAge inputAge;
     private final BufferBudget.Share buffers;
     private final WebSocketQuota.Share webSocket;
     private SocketQuota quota;
@@ -39,17 +43,22 @@ public final class ClientChannel {
     private CommandSequence commands;
     private boolean isClosed;
     private volatile ApiError refusal;
+    private volatile boolean isOutputLost;
+    private volatile Runnable resumeReading = () -> {};
 
-    private ClientChannel(final Channel channel, final BufferBudget budget, final WebSocketQuota webSockets) {
+    private ClientChannel(
+            final Channel channel, final StallClock loop, final BufferBudget budget, final WebSocketQuota webSockets) {
         this.channel = channel;
+        inputAge = new InputAge(loop);
         buffers = budget.open(this::abort);
         webSocket = webSockets.open();
     }
 
     /** Must be called on the channel's event loop. Repeating it, as after an upgrade to HTTP/2, changes nothing. */
-    static ClientChannel attach(final Channel channel, final BufferBudget budget, final WebSocketQuota webSockets) {
+    static ClientChannel attach(
+            final Channel channel, final StallClock loop, final BufferBudget budget, final WebSocketQuota webSockets) {
         if (channel.attr(KEY).get() == null) {
-            final ClientChannel client = new ClientChannel(channel, budget, webSockets);
+            final ClientChannel client = new ClientChannel(channel, loop, budget, webSockets);
             channel.attr(KEY).set(client);
             channel.closeFuture().addListener(closed -> client.onClosed());
         }
@@ -114,9 +123,50 @@ public final class ClientChannel {
     /** Keeps the connection open only long enough to tell the client why it is refused. */
     void refuse(final ApiError error, final Duration linger) {
         refusal = error;
+        abortAfter(linger);
+    }
+
+    private void abortAfter(final Duration linger) {
         final ScheduledFuture<?> timer =
                 channel.eventLoop().schedule(this::abort, linger.toMillis(), TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(closed -> timer.cancel(false));
+    }
+
+    /** Installs the handlers that observe an HTTP/1.1 connection, and the WebSocket that it may become. */
+    void watchHttp() {
+        final ChannelHandlerContext last = channel.pipeline().context(VertxHandler.class);
+        if (last != null && channel.pipeline().get(UnreadInputGuard.class) == null) {
+            channel.pipeline()
+                    .addBefore(last.name(), null, new PipelinedRequests(inputAge))
+                    .addBefore(last.name(), null, new UnreadInputGuard(this));
+        }
+    }
+
+    /** Returns the age of this connection's input. It is known only on a loop that {@link ClientChannels} watches. */
+    public InputAge inputAge() {
+        return inputAge;
+    }
+
+    /**
+     * Keeps reading when a write fails because the client has closed the connection. Netty would otherwise discard the
+     * unread input.
+     *
+     * @param resume ends any suspension of reading. It runs on the connection's event loop.
+     */
+    void readToEnd(final Runnable resume) {
+        resumeReading = resume;
+        channel.config().setAutoClose(false);
+    }
+
+    /** Whether a write has failed. The connection closes at the end of its input. */
+    boolean isOutputLost() {
+        return isOutputLost;
+    }
+
+    void onOutputLost() {
+        isOutputLost = true;
+        resumeReading.run();
+        abortAfter(READ_TO_END);
     }
 
     /** Returns this connection's share of the WebSocket quota for accounts and subscriptions. */

@@ -1,15 +1,22 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.runtime.Metrics;
+import io.vertx.core.Context;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** Registers the connections of all of a gateway's ports, and holds the limits that they share. Thread safe. */
 public final class ClientChannels {
@@ -17,11 +24,15 @@ public final class ClientChannels {
     private static final int MAX_REFUSED_PER_ADDRESS = 64;
     private static final Duration REFUSAL_LINGER = Duration.ofSeconds(5);
 
+    /** It never ticks, so that input of unknown age counts as old. */
+    private static final StallClock UNWATCHED = new StallClock(SystemNanoClock.INSTANCE);
+
     private final ConnectionLimits limits;
     private final Metrics metrics;
     private final BufferBudget buffers;
     private final WebSocketQuota webSockets;
     private final SocketQuota refused;
+    private final Map<EventLoop, StallClock> loops = new ConcurrentHashMap<>();
 
     /** {@code firmOf} maps an account to its firm, and must be thread safe. */
     public ClientChannels(final ConnectionLimits limits, final LongUnaryOperator firmOf, final Metrics metrics) {
@@ -48,9 +59,18 @@ public final class ClientChannels {
         return new SocketQuota(kind, limit, limitPerAddress, metrics);
     }
 
+    /** Starts to measure an event loop's stalls, which must happen before a server listens on it. */
+    public void watch(final Context context) {
+        loops.computeIfAbsent(((ContextInternal) context).nettyEventLoop(), loop -> {
+            final StallClock clock = new StallClock(SystemNanoClock.INSTANCE);
+            loop.scheduleWithFixedDelay(clock::tick, 0, StallClock.TICK_MS, TimeUnit.MILLISECONDS);
+            return clock;
+        });
+    }
+
     /** Registers a new connection, on its event loop. */
     public ClientChannel register(final Channel channel) {
-        return ClientChannel.attach(channel, buffers, webSockets);
+        return ClientChannel.attach(channel, loops.getOrDefault(channel.eventLoop(), UNWATCHED), buffers, webSockets);
     }
 
     /**
@@ -60,6 +80,7 @@ public final class ClientChannels {
      */
     public void admit(final HttpConnection connection, final SocketQuota quota, final boolean isBehindProxy) {
         final ClientChannel client = register(((ConnectionBase) connection).channel());
+        client.watchHttp();
         final String address = isBehindProxy ? null : connection.remoteAddress().hostAddress();
         final ApiError refusal = client.tryEnter(quota, address);
         if (refusal != null) {

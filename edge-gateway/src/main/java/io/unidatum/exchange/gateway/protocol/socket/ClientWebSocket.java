@@ -2,9 +2,12 @@ package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.github.bucket4j.Bucket;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Digits;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.WebSocketFrameType;
 import java.time.Duration;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The protocol-independent part of a client's WebSocket: rate limiting, liveness checks and suppression of writes after
@@ -20,6 +23,7 @@ public class ClientWebSocket {
     private static final int MESSAGE_BURST = 200;
     private static final int MAX_COMMANDS = 200;
     private static final int RESERVED_COMMANDS = 1_000;
+    private static final int MAX_MARK_DIGITS = 18;
 
     private final ServerWebSocket socket;
     private final ClientChannel channel;
@@ -39,6 +43,47 @@ public class ClientWebSocket {
 
     public final ClientChannel channel() {
         return channel;
+    }
+
+    /**
+     * Starts to receive text messages.
+     *
+     * @param handler gets each message, and the result of {@link InputAge#onInput()} for it. It runs on the socket's
+     *     own event loop, which need not be the one that this object is confined to.
+     */
+    public final void listen(final ObjLongConsumer<String> handler) {
+        final InputAge age = channel.inputAge();
+        age.onPipelining();
+        channel.readToEnd(this::resumeReading);
+        // Vert.x calls its pong handler ahead of the messages that wait in a paused socket, but this one in order.
+        socket.frameHandler(frame -> {
+            if (frame.type() == WebSocketFrameType.PONG) {
+                age.onEcho(Digits.parse(frame.binaryData().toString(), MAX_MARK_DIGITS));
+            }
+        });
+        socket.textMessageHandler(text -> handler.accept(text, age.onInput()));
+    }
+
+    /** Applies back pressure, unless the client has gone and only its remaining input matters. */
+    public final void suspendReading() {
+        channel.inputAge().onSuspended();
+        socket.pause();
+        // Checked last, because the socket's own loop may lose the output at any time.
+        if (channel.isOutputLost() || socket.isClosed()) {
+            resumeReading();
+        }
+    }
+
+    /** May be called from any thread. */
+    public final void resumeReading() {
+        channel.inputAge().onResumed();
+        socket.resume();
+    }
+
+    /** Releases the messages that wait in a closed socket, of which only those that reduce risk are then executed. */
+    public final void readRemainingCancels() {
+        isClosing = true;
+        resumeReading();
     }
 
     /** Creates a rate limiter for inbound messages, with {@code extraBurst} added to the standard burst size. */
@@ -92,9 +137,12 @@ public class ClientWebSocket {
         return isClosing && !reducesRisk;
     }
 
-    /** Records activity from the client. */
+    /** Records activity from the client. After a delay, it asks for the pong that shows where fresh input begins. */
     public final void onActivity() {
         unanswered = 0;
+        if (channel.inputAge().needsMark()) {
+            writePing();
+        }
     }
 
     /** Returns the number of pings sent since the client's last activity. */
@@ -105,13 +153,17 @@ public class ClientWebSocket {
     /** Sends a ping. */
     public void ping() {
         unanswered++;
+        writePing();
+    }
+
+    private void writePing() {
         if (isOpen()) {
-            socket.writePing(Buffer.buffer());
+            socket.writePing(Buffer.buffer(Long.toString(channel.inputAge().mark())));
         }
     }
 
     public final boolean isOpen() {
-        return !isClosing && !socket.isClosed();
+        return !isClosing && !channel.isOutputLost() && !socket.isClosed();
     }
 
     public final boolean isWritable() {
@@ -138,7 +190,7 @@ public class ClientWebSocket {
     }
 
     public final void close(final short status, final String reason) {
-        if (isOpen()) {
+        if (!isClosing && !socket.isClosed()) {
             isClosing = true;
             socket.close(status, reason);
         }

@@ -70,6 +70,8 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
             case "MALFORMED_JSON" -> badRequest(error, -1135);
             case "UNSUPPORTED" -> badRequest(error, -1014);
             case "STALE_TIMESTAMP" -> badRequest(error, -1021);
+            case "EXPIRED_COMMAND" ->
+                new Refusal(400, -1021, "Timestamp for this request is outside of the recvWindow.", 0);
             case "INVALID_SIGNATURE" -> badRequest(error, -1022);
             case "INVALID_CREDENTIALS", "MISSING_CREDENTIALS" -> new Refusal(401, -2014, error.message(), 0);
             case "INVALID_API_KEY", "NOT_PERMITTED", "NOT_A_TEST_ACCOUNT" ->

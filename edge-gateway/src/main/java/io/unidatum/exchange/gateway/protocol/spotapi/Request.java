@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -13,14 +14,14 @@ import java.util.function.Consumer;
  * A spot API request from either transport.
  *
  * @param caller null for public requests.
- * @param signedMs when the client signed it, ms since the epoch.
+ * @param time null for public requests.
  * @param part 0 for the request's first command, 1 for its second.
  * @param isCounted whether its order has been charged to the rate limit.
  */
 public record Request(
         Parameters parameters,
         Caller caller,
-        long signedMs,
+        RequestTime time,
         int part,
         boolean isCounted,
         Turn turn,
@@ -41,7 +42,7 @@ public record Request(
         this(
                 parameters,
                 signed == null ? null : signed.caller(),
-                signed == null ? 0 : signed.timeMs(),
+                signed == null ? null : signed.time(),
                 0,
                 false,
                 turn,
@@ -53,7 +54,7 @@ public record Request(
      */
     Request counted(final OrderEntry entry) {
         entry.reserve(caller);
-        return new Request(parameters, caller, signedMs, part, true, turn, onCommand);
+        return new Request(parameters, caller, time, part, true, turn, onCommand);
     }
 
     /**
@@ -61,12 +62,12 @@ public record Request(
      * itself, because the retry of an earlier command may still be allowed.
      */
     Request countedIfPossible(final OrderEntry entry) {
-        return new Request(parameters, caller, signedMs, part, entry.tryReserve(caller), turn, onCommand);
+        return new Request(parameters, caller, time, part, entry.tryReserve(caller), turn, onCommand);
     }
 
     /** Returns a copy for the second command, which has its own request id. */
     Request second() {
-        return new Request(parameters, caller, signedMs, 1, isCounted, turn, onCommand);
+        return new Request(parameters, caller, time, 1, isCounted, turn, onCommand);
     }
 
     /** Returns the command origin. A replay of the same signed request gets the same id. */
@@ -79,12 +80,12 @@ public record Request(
         final RequestId whole = RequestId.of(caller, key);
         final RequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
-        return new CommandOrigin(caller, id, 0, isCounted).inTurn(turn);
+        return new CommandOrigin(caller, id, 0, isCounted).inTurn(turn).at(time);
     }
 
     @Override
     public boolean isNewerThan(final long timeNs) {
-        return !caller.isSigned() || signedMs > TimeUnit.NANOSECONDS.toMillis(timeNs) + CLOCK_SKEW_MS;
+        return !caller.isSigned() || time.epochMs() > TimeUnit.NANOSECONDS.toMillis(timeNs) + CLOCK_SKEW_MS;
     }
 
     long account() {

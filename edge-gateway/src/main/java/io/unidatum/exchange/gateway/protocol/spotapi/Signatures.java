@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.runtime.Hmac;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +22,7 @@ import java.util.List;
 public final class Signatures {
     private static final long DEFAULT_WINDOW_MS = 5_000;
     private static final long AHEAD_MS = 1_000;
-
-    /**
-     * The cap on recvWindow. It is shorter than the cluster's deduplication window, so that a replayed request is
-     * always recognised.
-     */
-    private static final long MAX_WINDOW_MS = 20_000;
+    private static final long MAX_SIGNED_WINDOW_MS = 60_000;
 
     private final KeyCheck keys;
     private final TestAccounts testAccounts;
@@ -36,8 +32,8 @@ public final class Signatures {
         this.testAccounts = authenticator.testAccounts();
     }
 
-    /** The authenticated caller and the request's timestamp, in ms since the epoch. */
-    public record Signed(Caller caller, long timeMs) {}
+    /** The authenticated caller and the request's time. */
+    public record Signed(Caller caller, RequestTime time) {}
 
     /**
      * Authenticates a request, consuming signature, timestamp and recvWindow.
@@ -45,16 +41,25 @@ public final class Signatures {
      * @param apiKey id of the key, null if none was given.
      * @param texts candidates for the signed text, since clients differ in their encoding.
      * @param address the client's IP address, for keys with an allowlist.
+     * @param mayBeLate whether a stale request is accepted, for up to {@link Authenticator#LATE_CANCEL_MS}.
+     * @param notBeforeMs the time of a request that has no timestamp.
      * @return the caller; in development mode, a request without credentials acts for the first test account.
      * @throws ApiException 401 or 400 if the credentials are missing or invalid, 503 if the keys are still loading.
      */
     public Signed check(
-            final String apiKey, final Parameters parameters, final List<String> texts, final String address) {
+            final String apiKey,
+            final Parameters parameters,
+            final List<String> texts,
+            final String address,
+            final boolean mayBeLate,
+            final long notBeforeMs) {
         final String signature = parameters.text("signature");
         final String timestamp = parameters.text("timestamp");
-        final long windowMs = windowMs(parameters.text("recvWindow"));
+        final long windowMs = windowMs(parameters.text("recvWindow"), MAX_SIGNED_WINDOW_MS);
         if (apiKey == null && signature == null) {
-            return new Signed(testAccounts.caller(null), System.currentTimeMillis());
+            return new Signed(
+                    testAccounts.caller(null),
+                    timestamp == null ? RequestTime.notBefore(notBeforeMs) : timeOf(timestamp, windowMs));
         }
         if (!Digits.areOnly(apiKey, 20)) {
             throw new ApiException(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number");
@@ -62,14 +67,46 @@ public final class Signatures {
         if (signature == null || timestamp == null) {
             throw ApiError.missing(signature == null ? "signature" : "timestamp");
         }
-        final long timeMs = timeMs(timestamp);
+        final RequestTime time = timeOf(timestamp, windowMs);
         final long nowMs = System.currentTimeMillis();
-        if (timeMs >= nowMs + AHEAD_MS || nowMs - timeMs > windowMs) {
-            throw ApiError.badRequest(
-                    "STALE_TIMESTAMP",
-                    "Timestamp for this request is outside of the recvWindow: the exchange's clock is at " + nowMs);
+        final boolean isTooLate =
+                mayBeLate ? nowMs - time.epochMs() > Authenticator.LATE_CANCEL_MS : time.isLate(nowMs);
+        if (isAhead(time, nowMs) || isTooLate) {
+            throw stale();
         }
-        return new Signed(verified(apiKey, signature, texts, address), timeMs);
+        return new Signed(verified(apiKey, signature, texts, address), time);
+    }
+
+    /**
+     * Returns the time of a request inside a session, consuming timestamp and recvWindow. A late command is left to the
+     * cluster, which still executes a cancel and answers a retry. No window is too long, because it is capped.
+     *
+     * @param notBeforeMs the time of a request that has no timestamp.
+     */
+    public static RequestTime timeInSession(
+            final Parameters parameters, final Operation operation, final long notBeforeMs) {
+        final String timestamp = parameters.text("timestamp");
+        final String window = parameters.text("recvWindow");
+        if (timestamp == null) {
+            return RequestTime.notBefore(notBeforeMs);
+        }
+        final RequestTime time = timeOf(timestamp, windowMs(window, Long.MAX_VALUE));
+        final long nowMs = System.currentTimeMillis();
+        if (isAhead(time, nowMs) && !operation.reducesRisk() || time.isLate(nowMs) && !operation.sendsCommand()) {
+            throw stale();
+        }
+        return time;
+    }
+
+    public static ApiException stale() {
+        return ApiError.badRequest(
+                "STALE_TIMESTAMP",
+                "Timestamp for this request is outside of the recvWindow: the exchange's clock is at "
+                        + System.currentTimeMillis());
+    }
+
+    private static boolean isAhead(final RequestTime time, final long nowMs) {
+        return time.epochMs() >= nowMs + AHEAD_MS;
     }
 
     private Caller verified(
@@ -102,20 +139,20 @@ public final class Signatures {
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
     }
 
-    private static long timeMs(final String text) {
+    private static RequestTime timeOf(final String text, final long windowMs) {
         if (!Digits.areOnly(text, 16)) {
             throw ApiError.badRequest("INVALID_PARAMETER", "timestamp must be milliseconds since 1970");
         }
-        return Parameters.inMilliseconds(Long.parseLong(text));
+        return RequestTime.ofClient(Parameters.inMilliseconds(Long.parseLong(text)), windowMs);
     }
 
-    private static long windowMs(final String text) {
+    private static long windowMs(final String text, final long maxMs) {
         if (text == null) {
             return DEFAULT_WINDOW_MS;
         }
-        if (!text.matches("[0-9]{1,5}(\\.[0-9]{1,3})?") || new BigDecimal(text).longValue() > 60_000) {
+        if (!text.matches("[0-9]{1,18}(\\.[0-9]{1,3})?") || new BigDecimal(text).longValue() > maxMs) {
             throw ApiError.badRequest("INVALID_PARAMETER", "recvWindow must be 0 to 60000 milliseconds");
         }
-        return Math.min(MAX_WINDOW_MS, new BigDecimal(text).longValue());
+        return new BigDecimal(text).longValue();
     }
 }

@@ -212,7 +212,10 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 .thenApply(this::cancelled);
     }
 
-    private JsonNode cancelled(final List<OrderRecord> orders) {
+    private JsonNode cancelled(final List<OrderRecord> before) {
+        // A late mass cancel spares newer orders.
+        final List<OrderRecord> orders =
+                before.stream().filter(order -> !order.isOpen()).toList();
         final ArrayNode list = Json.array();
         orders.stream()
                 .filter(order -> order.list().id() == 0)

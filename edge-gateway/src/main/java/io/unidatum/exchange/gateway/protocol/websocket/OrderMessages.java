@@ -17,7 +17,9 @@ import io.unidatum.exchange.gateway.core.orders.Fields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
+import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Handles orders over WebSocket. Resolves the caller and target, then delegates to the service that REST uses. */
 final class OrderMessages {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
+    private static final String TIMESTAMP = "timestamp";
 
     private final OrderService orders;
     private final Authenticator authenticator;
@@ -51,7 +54,7 @@ final class OrderMessages {
         private final KnownNames fields;
 
         Kind(final String... own) {
-            fields = KnownNames.of("type", "action", "id", "account", "idempotency_key")
+            fields = KnownNames.of("type", "action", "id", "account", "idempotency_key", TIMESTAMP)
                     .and(own);
         }
 
@@ -85,11 +88,21 @@ final class OrderMessages {
         this.patience = core.readWait();
     }
 
-    /** Executes a request and responds once the cluster has committed it, echoing any id. */
-    void onMessage(final WebSocketConnection connection, final Kind kind, final ObjectNode json, final JsonNode id) {
+    /**
+     * Executes a request and responds once the cluster has committed it, echoing any id.
+     *
+     * @param notBeforeMs the time of a message that has no timestamp.
+     */
+    void onMessage(
+            final WebSocketConnection connection,
+            final Kind kind,
+            final ObjectNode json,
+            final JsonNode id,
+            final long notBeforeMs) {
         kind.fields.rejectUnknown(json);
-        final CommandOrigin origin = origin(connection, json);
-        connection.beginCommand(kind.reducesRisk(json));
+        final boolean reducesRisk = kind.reducesRisk(json);
+        final CommandOrigin origin = origin(connection, json, reducesRisk).at(timeOf(json, reducesRisk, notBeforeMs));
+        connection.beginCommand(reducesRisk);
         final Turn turn = connection.channel().commands().nextTurn(patience);
         final CompletableFuture<OrderService.Response> response;
         try {
@@ -133,8 +146,10 @@ final class OrderMessages {
     /**
      * Builds the command origin. Orders are tied to the socket's logical connection, if it has one for their account.
      */
-    private CommandOrigin origin(final WebSocketConnection connection, final ObjectNode json) {
-        final Caller caller = callerOf(connection, ClientMessage.scalar(json, "account"));
+    private CommandOrigin origin(
+            final WebSocketConnection connection, final ObjectNode json, final boolean reducesRisk) {
+        final Caller known = connection.caller() == null && reducesRisk ? connection.lateCaller() : connection.caller();
+        final Caller caller = callerOf(known, ClientMessage.scalar(json, "account"));
         final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
         return CommandOrigin.ofSession(
@@ -144,8 +159,19 @@ final class OrderMessages {
                 logical != null && logical.account() == caller.account() ? logical.id() : 0);
     }
 
-    private Caller callerOf(final WebSocketConnection connection, final String named) {
-        final Caller known = connection.caller();
+    private RequestTime timeOf(final ObjectNode json, final boolean reducesRisk, final long notBeforeMs) {
+        final String text = ClientMessage.scalar(json, TIMESTAMP);
+        if (text == null) {
+            return RequestTime.notBefore(notBeforeMs);
+        }
+        final RequestTime time = ClientTime.parse(text, TIMESTAMP, "INVALID_FIELD");
+        if (!reducesRisk) {
+            ClientTime.checkNotAhead(time, TIMESTAMP, authenticator.nowMs());
+        }
+        return time;
+    }
+
+    private Caller callerOf(final Caller known, final String named) {
         if (known == null) {
             return authenticator.testAccounts().caller(named);
         }

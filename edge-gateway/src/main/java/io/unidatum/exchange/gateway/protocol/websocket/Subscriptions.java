@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Subscription;
 import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -141,9 +142,17 @@ public final class Subscriptions {
                 "AUTH",
                 connection.id(),
                 null,
-                NO_BODY);
+                NO_BODY,
+                () -> true);
         if (!caller.mayRead()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key may not read");
+        }
+        final long nowMs = core.authenticator().nowMs();
+        if (caller.isSigned() && RequestSignatures.timeOf(message.credentials()).isLate(nowMs)) {
+            // Cancels may wait behind this message. It must not admit orders, or take over a newer session's
+            // connection.
+            connection.lateCaller(caller);
+            throw ClientTime.stale("timestamp", nowMs);
         }
         if (message.cancelOnDisconnect() != null) {
             openLogical(connection, message, caller);

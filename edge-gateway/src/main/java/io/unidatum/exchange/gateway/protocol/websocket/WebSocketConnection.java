@@ -33,6 +33,7 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
     private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
     private final AccountQueue account = new AccountQueue(this);
     private Caller caller;
+    private Caller lateCaller;
     private LogicalConnection logical;
     private long fullSinceNs;
     private int readWhileFull;
@@ -76,6 +77,15 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
             channel().webSocket().removeAccount(caller.account());
         }
         caller = authenticated;
+    }
+
+    /** Returns the signer of an auth message that came too late, who may only cancel, or null. */
+    Caller lateCaller() {
+        return lateCaller;
+    }
+
+    void lateCaller(final Caller signer) {
+        lateCaller = signer;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.market.Channel;
+import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
@@ -106,6 +107,7 @@ public final class WebSocketVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = context;
+        channels.watch(context);
         server = settings.tls()
                 .httpServer(
                         vertx,
@@ -140,10 +142,12 @@ public final class WebSocketVerticle extends VerticleBase {
     public void accept(final HttpServerRequest request) {
         upgrade(request, (socket, peer) -> {
             CloseFrameGuard.install(request.connection());
+            peer.channel().inputAge().onSuspended();
             socket.pause();
             loop.runOnContext(done -> {
                 if (!socket.isClosed()) {
                     onConnected(socket, peer);
+                    peer.channel().inputAge().onResumed();
                     socket.resume();
                 }
             });
@@ -217,7 +221,7 @@ public final class WebSocketVerticle extends VerticleBase {
     private void takeBack(final ServerWebSocket socket, final Peer peer, final String text) {
         final WebSocketConnection connection = greet(socket, peer);
         if (text != null) {
-            onText(connection, text);
+            onText(connection, text, peer.channel().inputAge().onInput());
         }
     }
 
@@ -232,22 +236,25 @@ public final class WebSocketVerticle extends VerticleBase {
             LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
             connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
         }));
-        socket.closeHandler(here(done -> onClosed(connection)));
+        socket.closeHandler(here(done -> {
+            onClosed(connection);
+            connection.readRemainingCancels();
+        }));
         socket.drainHandler(here(done -> {
             subscriptions.onWritable(connection);
-            socket.resume();
+            connection.resumeReading();
         }));
         socket.pongHandler(here(data -> connection.onActivity()));
-        socket.textMessageHandler(here(text -> {
+        connection.listen((text, notBeforeMs) -> loop.runOnContext(done -> {
             connection.onActivity();
             if (other != null && other.takesOver(socket, text, first -> takeBack(socket, peer, first))) {
                 onClosed(connection);
                 return;
             }
-            onText(connection, text);
+            onText(connection, text, notBeforeMs);
             if (socket.writeQueueFull() && connection.onReadWhileFull()) {
                 // Apply back pressure: stop reading requests until the client reads its responses.
-                socket.pause();
+                connection.suspendReading();
             }
         }));
         socket.binaryMessageHandler(here(bytes -> connection.sendError(
@@ -273,7 +280,7 @@ public final class WebSocketVerticle extends VerticleBase {
         return event -> loop.runOnContext(done -> handler.handle(event));
     }
 
-    private void onText(final WebSocketConnection connection, final String text) {
+    private void onText(final WebSocketConnection connection, final String text, final long notBeforeMs) {
         JsonNode id = null;
         boolean isCharged = false;
         try {
@@ -287,7 +294,7 @@ public final class WebSocketVerticle extends VerticleBase {
             }
             isCharged = order == null && !endsConnection;
             if (order != null) {
-                orders.onMessage(connection, order, json, id);
+                orders.onMessage(connection, order, json, id, notBeforeMs);
             } else if (!isCharged || connection.admitMessage()) {
                 subscriptions.onMessage(connection, ClientMessage.of(json));
             }
@@ -306,6 +313,7 @@ public final class WebSocketVerticle extends VerticleBase {
         json.set("channels", Json.array(List.of(Channel.values()), channel -> TextNode.valueOf(channel.text())));
         json.put("connection_id", connection.id());
         json.put("heartbeat_seconds", limits.heartbeatInterval.toMillis() / 1000.0);
+        json.put("timestamp_window_ms", ClientTime.WINDOW_MS);
         json.put("development_mode", core.authenticator().isDevelopmentMode());
         if (settings.simulatedTraders()) {
             json.put("simulated_traders", true);

@@ -47,7 +47,11 @@ public final class SpotApiEndpoint implements MountedApi {
 
     @Override
     public CompletableFuture<Reply> serve(
-            final HttpServerRequest http, final byte[] body, final Turn turn, final Consumer<RequestId> onCommand) {
+            final HttpServerRequest http,
+            final byte[] body,
+            final Turn turn,
+            final long notBeforeMs,
+            final Consumer<RequestId> onCommand) {
         final boolean inMicroseconds = Timestamp.isMicroseconds(http.getHeader("X-MBX-TIME-UNIT"));
         final String accepted = http.getHeader("Accept");
         if (accepted != null && accepted.contains("application/sbe") && !accepted.contains("json")) {
@@ -66,7 +70,9 @@ public final class SpotApiEndpoint implements MountedApi {
                         http.getHeader("X-MBX-APIKEY"),
                         parameters,
                         List.of(signedText(http.query(), form)),
-                        ClientAddress.of(http, core.authenticator().isBehindProxy()));
+                        ClientAddress.of(http, core.authenticator().isBehindProxy()),
+                        operations.mayBeLate(operation),
+                        notBeforeMs);
         final var response = operations.execute(operation, new Request(parameters, signed, turn, onCommand));
         if (operation.access() == Access.TRADE) {
             http.response()

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A spot API client's socket. It delivers every message in order, and closes if the client falls behind. Confined to
@@ -20,14 +21,14 @@ public final class ClientSocket extends ClientWebSocket {
 
     /** Takes ownership of a socket, and charges each message to the rate limit. Its URL may select the time unit. */
     public ClientSocket(final ServerWebSocket socket, final Consumer<String> onText, final Runnable onClosed) {
-        this(socket, true, onText, onClosed);
+        this(socket, true, (text, notBeforeMs) -> onText.accept(text), onClosed);
     }
 
     /** Takes ownership of a socket. Unless {@code chargesAll}, the handler decides which messages to charge. */
     public ClientSocket(
             final ServerWebSocket socket,
             final boolean chargesAll,
-            final Consumer<String> onText,
+            final ObjLongConsumer<String> onText,
             final Runnable onClosed) {
         super(socket, ClientChannel.of(socket));
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
@@ -35,10 +36,10 @@ public final class ClientSocket extends ClientWebSocket {
         socket.pongHandler(data -> onActivity());
         socket.exceptionHandler(ex -> close(POLICY_VIOLATION, "MESSAGE_NOT_ACCEPTED"));
         socket.closeHandler(done -> onClosed.run());
-        socket.textMessageHandler(text -> {
+        listen((text, notBeforeMs) -> {
             onActivity();
             if (!chargesAll || admitMessage()) {
-                onText.accept(text);
+                onText.accept(text, notBeforeMs);
             }
         });
     }

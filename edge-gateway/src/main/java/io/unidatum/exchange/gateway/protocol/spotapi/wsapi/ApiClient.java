@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.protocol.spotapi.Refusal;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.gateway.protocol.spotapi.stream.ClientSocket;
@@ -25,6 +26,7 @@ final class ApiClient {
     private final Core core;
     private ClientSocket socket;
     private Caller session;
+    private Caller lateSession;
     private Timestamp authorized;
     private int nextSubscription;
 
@@ -62,9 +64,25 @@ final class ApiClient {
             countFor(caller.account());
         }
         session = caller;
+        lateSession = null;
         authorized = Timestamp.now();
         if (previous != null) {
             releaseIfUnused(previous.account());
+        }
+    }
+
+    /** Returns the caller for cancels: the logged-on one, else the signer of a logon that came too late, or null. */
+    Caller canceller() {
+        return session != null ? session : lateSession;
+    }
+
+    /**
+     * Lets the cancels behind a stale logon pass. Its signature fits any connection, so it counts only on one that was
+     * already open while the logon was valid. A captured logon thus gives no right that it did not give then.
+     */
+    void onLateLogon(final Caller signer, final RequestTime time) {
+        if (!time.isLate(connected.longValue())) {
+            lateSession = signer;
         }
     }
 

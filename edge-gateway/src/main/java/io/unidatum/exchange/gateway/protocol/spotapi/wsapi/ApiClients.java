@@ -60,7 +60,8 @@ public final class ApiClients {
     void open(final ServerWebSocket socket, final String address) {
         final boolean returnsLimits = !"false".equalsIgnoreCase(ClientSocket.parameter(socket, LIMITS));
         final ApiClient client = new ApiClient(address, returnsLimits, core);
-        client.socket(new ClientSocket(socket, false, text -> onText(client, text), () -> onClosed(client)));
+        client.socket(new ClientSocket(
+                socket, false, (text, notBeforeMs) -> onText(client, text, notBeforeMs), () -> onClosed(client)));
         clients.add(client);
     }
 
@@ -100,7 +101,7 @@ public final class ApiClients {
         left.forEach(caller -> forget(caller.account()));
     }
 
-    private void onText(final ApiClient client, final String text) {
+    private void onText(final ApiClient client, final String text, final long notBeforeMs) {
         RequestInfo request = new RequestInfo(null, client.returnsLimits(), 0);
         boolean isCharged = false;
         try {
@@ -115,7 +116,7 @@ public final class ApiClients {
             }
             final ObjectNode parameters = json.get("params") instanceof ObjectNode given ? given : Json.object();
             request = new RequestInfo(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
-            onRequest(client, request, method, parameters);
+            onRequest(client, request, method, parameters, notBeforeMs);
         } catch (final ApiException ex) {
             client.refuse(request, Refusal.of(ex.error()));
             if (!isCharged) {
@@ -125,13 +126,14 @@ public final class ApiClients {
     }
 
     private void onRequest(
-            final ApiClient client, final RequestInfo request, final String method, final ObjectNode given) {
+            final ApiClient client,
+            final RequestInfo request,
+            final String method,
+            final ObjectNode given,
+            final long notBeforeMs) {
         final Parameters parameters = Parameters.of(given);
         switch (method) {
-            case "session.logon" -> {
-                client.session(signed(client, parameters, given).caller());
-                client.respond(request, client.status());
-            }
+            case "session.logon" -> logOn(client, request, signed(client, parameters, given, true, notBeforeMs));
             case "session.status" -> client.respond(request, client.status());
             case "session.logout" -> {
                 client.session(null);
@@ -142,12 +144,24 @@ public final class ApiClients {
                 client.respond(request, Json.array(client.subscriptions().keySet(), number -> Json.object()
                         .put("subscriptionId", number)));
             case "userDataStream.subscribe.signature" ->
-                subscribe(client, request, signed(client, parameters, given).caller());
+                subscribe(
+                        client,
+                        request,
+                        signed(client, parameters, given, false, notBeforeMs).caller());
             case "userDataStream.subscribe" ->
-                client.sessionSubscriptions().add(subscribe(client, request, sessionOf(client)));
+                client.sessionSubscriptions().add(subscribe(client, request, checked(client, client.session())));
             case "userDataStream.unsubscribe" -> unsubscribe(client, request, parameters.text("subscriptionId"));
-            default -> execute(client, request, method, parameters, given);
+            default -> execute(client, request, method, parameters, given, notBeforeMs);
         }
+    }
+
+    private static void logOn(final ApiClient client, final RequestInfo request, final Signatures.Signed logon) {
+        if (logon.caller().isSigned() && logon.time().isLate(System.currentTimeMillis())) {
+            client.onLateLogon(logon.caller(), logon.time());
+            throw Signatures.stale();
+        }
+        client.session(logon.caller());
+        client.respond(request, client.status());
     }
 
     private void execute(
@@ -155,14 +169,16 @@ public final class ApiClients {
             final RequestInfo request,
             final String method,
             final Parameters parameters,
-            final ObjectNode given) {
+            final ObjectNode given,
+            final long notBeforeMs) {
         final Operation operation = operations.byMethod(method);
         if (operation == null) {
             throw new ApiException(400, "NOT_FOUND", "This operation is not supported: see /docs/clients");
         }
         parameters.text(LIMITS);
-        final Signatures.Signed signed =
-                operation.access() == Access.PUBLIC ? null : callerOf(client, parameters, given);
+        final Signatures.Signed signed = operation.access() == Access.PUBLIC
+                ? null
+                : callerOf(client, operation, parameters, given, notBeforeMs);
         final Turn turn = begin(client, operation);
         final CompletableFuture<? extends JsonNode> response;
         try {
@@ -213,24 +229,39 @@ public final class ApiClients {
      * Authenticates by signature or by the logged-on session. Session requests get a random signature, and thus a
      * unique request id.
      */
-    private Signatures.Signed callerOf(final ApiClient client, final Parameters parameters, final ObjectNode given) {
-        if (given.has("signature") || client.session() == null) {
-            return signed(client, parameters, given);
+    private Signatures.Signed callerOf(
+            final ApiClient client,
+            final Operation operation,
+            final Parameters parameters,
+            final ObjectNode given,
+            final long notBeforeMs) {
+        final Caller session = operation.reducesRisk() ? client.canceller() : client.session();
+        if (given.has("signature") || session == null) {
+            return signed(client, parameters, given, operations.mayBeLate(operation), notBeforeMs);
         }
-        parameters.text("timestamp");
-        parameters.text("recvWindow");
         parameters.text("apiKey");
         final byte[] own = new byte[32];
         random.nextBytes(own);
-        return new Signatures.Signed(sessionOf(client).with(own), System.currentTimeMillis());
+        return new Signatures.Signed(
+                checked(client, session).with(own), Signatures.timeInSession(parameters, operation, notBeforeMs));
     }
 
-    private Signatures.Signed signed(final ApiClient client, final Parameters parameters, final ObjectNode given) {
-        return signatures.check(parameters.text("apiKey"), parameters, SignedParameters.texts(given), client.address());
+    private Signatures.Signed signed(
+            final ApiClient client,
+            final Parameters parameters,
+            final ObjectNode given,
+            final boolean mayBeLate,
+            final long notBeforeMs) {
+        return signatures.check(
+                parameters.text("apiKey"),
+                parameters,
+                SignedParameters.texts(given),
+                client.address(),
+                mayBeLate,
+                notBeforeMs);
     }
 
-    private Caller sessionOf(final ApiClient client) {
-        final Caller session = client.session();
+    private Caller checked(final ApiClient client, final Caller session) {
         if (session == null || !session.isSigned() || !core.authenticator().isUnchanged(session)) {
             client.session(null);
             throw new ApiException(401, "INVALID_API_KEY", "log on first: this needs a valid API key");

@@ -1,0 +1,34 @@
+package io.unidatum.exchange.gateway.protocol.rest;
+
+import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
+import java.util.function.Predicate;
+
+/**
+ * Recognises the requests that are accepted although their signature is stale. Whoever has captured one can send it
+ * again, so a mass cancel qualifies only if the cluster then spares newer orders. Thread safe.
+ */
+record LateCancels(Core core) {
+    boolean ofOrders(final ApiRequest request) {
+        return core.commands().sparesNewerOrders() || isValidAnd(request, valid -> valid.orderInQuery() != null);
+    }
+
+    /** The batch's other entries are rejected by the cluster, because their deadline has passed. */
+    boolean inBatch(final ApiRequest request) {
+        return isValidAnd(request, valid -> RiskReducingJson.hasCancel(valid.json()));
+    }
+
+    boolean ofQuotes(final ApiRequest request) {
+        return core.commands().sparesNewerOrders()
+                && (!request.hasBody() || isValidAnd(request, valid -> RiskReducingJson.isEmptyQuote(valid.json())));
+    }
+
+    private static boolean isValidAnd(final ApiRequest request, final Predicate<ApiRequest> test) {
+        try {
+            return test.test(request);
+        } catch (final ApiException malformed) {
+            return false;
+        }
+    }
+}
