@@ -54,6 +54,8 @@ class RelayedTest(unittest.TestCase):
     def setUp(self) -> None:
         self.relay = self.enterContext(closing(Relay(client.url)))
         self.relayed = self.enterContext(closing(Client(self.relay.url)))
+        # Otherwise the first response that a test loses would be the one with the exchange's time.
+        self.relayed.get_time()
         for one in client, other:
             self.addCleanup(one.cancel_orders, symbol=SYMBOL)
 

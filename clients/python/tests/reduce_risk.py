@@ -22,6 +22,7 @@ class Trader(Client):
 
 
 CALLS: dict[str, Callable[[Client], object]] = {
+    "TIME": lambda client: client.get_time(),
     "ORDER": lambda client: client.place_order(symbol=SYMBOL, side="buy", type="limit", quantity=1, price=10),
     "QUOTE": lambda client: client.replace_quotes(SYMBOL, bids=[[10, 1]], asks=[]),
     "CANCEL": lambda client: client.cancel_order_by_client_id("target"),

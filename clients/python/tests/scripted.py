@@ -2,6 +2,7 @@
 
 import json
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -14,13 +15,13 @@ def refusal(status: int, code: str) -> Reply:
 
 
 @contextmanager
-def scripted(respond: Callable[[BaseHTTPRequestHandler], Reply]) -> Iterator[str]:
-    """Yields the server's address."""
+def scripted(respond: Callable[[BaseHTTPRequestHandler], Reply], now: Callable[[], float] = time.time) -> Iterator[str]:
+    """Yields the server's address. It tells the time by itself."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            status, body = respond(self)
+            status, body = (200, {"timestamp": int(now() * 1000)}) if self.path == "/api/v1/time" else respond(self)
             self.send_response_only(status)
             self.send_header("Content-Type", "application/json")
             self.end_headers()

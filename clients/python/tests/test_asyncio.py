@@ -21,6 +21,7 @@ async def next_fill(stream: AsyncIterator[Update]) -> str | None:
 class AsyncClientTest(RelayedTest, unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self) -> None:
         self.client = await self.enterAsyncContext(AsyncClient(self.relay.url))
+        await self.client.get_time()
 
     async def test_places_concurrent_orders_once_although_a_response_is_lost(self) -> None:
         passes, names = iter([False]), [f"a+b &c=/'%{i}" for i in range(5)]
@@ -56,6 +57,7 @@ class AsyncClientTest(RelayedTest, unittest.IsolatedAsyncioTestCase):
         server = await asyncio.start_server(respond, "127.0.0.1", 0)
         self.addCleanup(server.close)
         self.enterContext(mock.patch("unidatum.async_session.MAX_CONNECTIONS", 1))
+        self.enterContext(mock.patch("unidatum.clock.ExchangeClock.is_trusted", True))
         async with AsyncClient(f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}", timeout=60) as client:
             sent, waiting = (asyncio.create_task(client.send_batch(orders=[BID])) for _ in range(2))
             await arrived.wait()

@@ -22,6 +22,7 @@ class OvertakingTest(unittest.TestCase):
         self.keys: set[str] = set()
         self.enterContext(mock.patch("unidatum.base_session.MAX_CANCEL_WAIT_SECONDS", 0))
         self.client = self.enterContext(Client(self.enterContext(scripted(self.respond)), test_account=1, timeout=60))
+        self.client.get_time()
         self.pool = self.enterContext(ThreadPoolExecutor())
         self.addCleanup(self.may_arrive.set)
 

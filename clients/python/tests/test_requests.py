@@ -49,6 +49,7 @@ class RequestTest(RelayedTest):
 
     def test_repeats_the_timer_a_test_order_and_the_kill_switch(self) -> None:
         doomed = self.enterContext(Client(self.relay.url, test_account=1024))
+        doomed.get_time()
         self.lose_one_response()
         self.assertEqual(doomed.cancel_all_after(timeout_ms=0)["timeout_ms"], 0)
         self.lose_one_response()

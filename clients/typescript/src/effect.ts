@@ -42,6 +42,11 @@ export class Effect {
     if (parameters.has("sub_account") && path !== TIMER) this.#ends.length = 0;
   }
 
+  /** Whether it only ends things, so that the exchange executes it however late it comes. */
+  get isCancel(): boolean {
+    return this.reducesRisk && this.#sets.length === 0;
+  }
+
   /** Whether the earlier request would undo this one if it arrived later. */
   ends(earlier: Effect): boolean {
     return this.#ends.some((ended) => earlier.#sets.includes(ended));

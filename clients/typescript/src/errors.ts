@@ -27,5 +27,7 @@ export class ExchangeError extends Error {
 }
 
 export const SUPERSEDED = "CONNECTION_SUPERSEDED";
+export const EXPIRED = "EXPIRED_COMMAND";
+export const STALE = "STALE_TIMESTAMP";
 
 export const isSuperseded = (error: unknown): boolean => error instanceof ExchangeError && error.code === SUPERSEDED;

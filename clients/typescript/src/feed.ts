@@ -43,7 +43,8 @@ export class Feed<T> {
 
   protected authentication(welcome: WelcomeMessage): object {
     if (!this.client.key) return { type: "auth", account: this.client.testAccount };
-    const timestamp = Date.now();
+    // The exchange's own time is right whatever this computer's clock says.
+    const timestamp = Date.parse(welcome.time);
     const signature = this.client.sign(`${timestamp}\nAUTH\n${welcome.connection_id}\n`);
     return { type: "auth", api_key: this.client.key, timestamp, signature };
   }

@@ -1,8 +1,9 @@
 // One request across its attempts: decides whether to send it again, and what a failure means.
 import { randomUUID } from "node:crypto";
 import { clientIdsOf, newKey, withClientIds } from "./client-ids.ts";
+import { Moment, VALID_MS } from "./clock.ts";
 import { Effect } from "./effect.ts";
-import { ExchangeError, isSuperseded } from "./errors.ts";
+import { ExchangeError, EXPIRED, isSuperseded, STALE } from "./errors.ts";
 import { toJson } from "./values.ts";
 
 const MAX_ATTEMPTS = 12;
@@ -27,9 +28,11 @@ export interface RequestOptions extends CallOptions {
 export type Response = {
   sequence?: number;
   cancelled_orders?: number;
+  spared_orders?: number;
   status?: unknown;
+  timestamp?: number;
   warning?: string;
-  results?: { status?: number; error?: { client_order_id?: string } }[];
+  results?: { status?: number; error?: { code?: string; message?: string; client_order_id?: string } }[];
   error?: { code?: string; message?: string };
 };
 
@@ -40,6 +43,10 @@ export class Request {
   readonly headers: Headers;
   readonly changes: boolean;
   readonly effect: Effect;
+  /** When the call was made. */
+  asked = new Moment();
+  /** The moment whose time the next attempt carries. */
+  stamped = this.asked;
   inDoubt = false;
   /** Whether a later request has ended what this one sets up, so that it must not be sent any more. */
   isObsolete = false;
@@ -72,26 +79,50 @@ export class Request {
     return ["POST", "PUT"].includes(this.method) && /^\/api\/v1\/(orders|quotes)/.test(this.path) && !this.effect.reducesRisk;
   }
 
+  /** Whether the earlier request is a cancel that would end this one's orders if it, or its retry, came later. */
+  waitsFor(earlier: Request): boolean {
+    return earlier.effect.isCancel && earlier.effect.ends(this.effect);
+  }
+
   /** Makes this a new request with the same content, which the exchange executes again. */
   renew(): void {
     this.headers.set("Idempotency-Key", newKey());
+    this.asked = this.stamped = new Moment();
     this.inDoubt = false;
     this.#attempts = 0;
+  }
+
+  prepareRetry(): void {
+    // With its first time, a late cancel spares the orders that were placed after it.
+    if (!this.effect.isCancel) this.stamped = new Moment();
   }
 
   /** The milliseconds until the next attempt; Infinity if there is to be none. */
   delayAfterError(error: ExchangeError): number {
     this.inDoubt ||= this.changes && error.status >= 500 && error.status !== 503;
-    return error.transient && (this.#repeatable || !this.inDoubt) ? Math.max(error.retryAfterMs, this.#delay()) : Infinity;
+    if (this.#wasLate(error)) {
+      if (!this.effect.isCancel) return Infinity;
+      // Older gateways refuse a late cancel, and it must still cancel.
+      this.stamped = new Moment();
+    }
+    const mayPass = error.transient || error.code === STALE;
+    return mayPass && (this.#repeatable || !this.inDoubt) ? Math.max(error.retryAfterMs, this.#delay()) : Infinity;
   }
 
   /** A batch is sent again while one of its entries is in doubt. */
   delayAfterResponse({ results = [] }: Response): number {
-    for (const [index, { status, error }] of results.entries()) {
-      if (status === 504 && error) error.client_order_id ??= this.#clientOrderIds[index];
+    for (const [index, result] of results.entries()) {
+      // The exchange may have forgotten an earlier attempt by now.
+      if (this.inDoubt && result.error?.code === EXPIRED) Object.assign(result, { status: 504, error: { code: "IN_DOUBT", message: this.#advice } });
+      if (result.status === 504 && result.error) result.error.client_order_id ??= this.#clientOrderIds[index];
     }
     this.inDoubt = results.some((result) => result.status === 504);
     return this.inDoubt ? this.#delay() : Infinity;
+  }
+
+  /** Whether a timely cancel has spared orders, which means that it carried a wrong time. */
+  wasTakenForLate(response: Response): boolean {
+    return this.effect.isCancel && Boolean(response.spared_orders) && this.stamped.ageMs < VALID_MS;
   }
 
   /** The error to throw after the last attempt. */
@@ -99,15 +130,25 @@ export class Request {
     let error = last;
     // These errors say nothing about an earlier attempt.
     if (this.inDoubt && (last.transient || [401, 408].includes(last.status) || isSuperseded(last))) {
-      const ids = this.#clientOrderIds.filter(Boolean).join(", ");
-      const names = `${ids && `client_order_id ${ids}; `}idempotency_key ${this.idempotencyKey}`;
-      const advice = `check whether the request took effect before you send it again: ${names} (${last.message})`;
-      error = new ExchangeError("IN_DOUBT", advice, 504, last.requestId);
+      error = new ExchangeError("IN_DOUBT", `${this.#advice} (${last.message})`, 504, last.requestId);
+    } else if (this.#wasLate(last)) {
+      error = new ExchangeError(EXPIRED, "this reached the exchange too late, and had no effect", 503, last.requestId);
     }
     error.requestId ??= this.headers.get("X-Request-Id")!;
     error.idempotencyKey = this.idempotencyKey;
     error.clientOrderIds = this.#clientOrderIds;
     return error;
+  }
+
+  get #advice(): string {
+    const ids = this.#clientOrderIds.filter(Boolean).join(", ");
+    const names = `${ids && `client_order_id ${ids}; `}idempotency_key ${this.idempotencyKey}`;
+    return `check whether the request took effect before you send it again: ${names}`;
+  }
+
+  /** Tells a request that was delayed from one that carried a wrong time. */
+  #wasLate(error: ExchangeError): boolean {
+    return this.changes && [STALE, EXPIRED].includes(error.code) && this.stamped.ageMs >= VALID_MS;
   }
 
   #delay(): number {

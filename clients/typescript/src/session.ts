@@ -1,7 +1,8 @@
 // Signed requests, repeated until their outcome is known. Needs nothing but Node.js.
 import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { ExchangeError, isSuperseded, SUPERSEDED } from "./errors.ts";
+import { ExchangeClock, Moment, TIME_PATH, VALID_MS } from "./clock.ts";
+import { ExchangeError, EXPIRED, isSuperseded, STALE, SUPERSEDED } from "./errors.ts";
 import { transmit } from "./http.ts";
 import { optionsFor } from "./operation-options.ts";
 import { Request, type RequestOptions, type Response } from "./request.ts";
@@ -9,13 +10,14 @@ import { following, sleep } from "./signals.ts";
 
 export { ExchangeError };
 
-// The exchange remembers an idempotency key for 25 s, and takes a signature for 10 s: a later repetition could arrive
+// The exchange remembers an idempotency key for 25 s, and an attempt is valid for 10 s: a later repetition could arrive
 // as a new request.
 const MAX_RETRY_MS = 14_000;
 // A gateway that responds without a warning is at most this far behind the cluster.
 const MAX_LAG_MS = 5000;
 // How long a cancel waits for the responses to orders that it would cancel. HTTP does not keep connections in order.
 const MAX_CANCEL_WAIT_MS = 1000;
+const MAX_CLOCK_WAIT_MS = 2000;
 
 /** The address, and the credentials if none are given, come from the environment. */
 export interface Options {
@@ -55,11 +57,14 @@ export class Session {
   sequence = 0;
   /** The logical connections that are open or superseded, by id. */
   protected readonly holders = new Map<string, { error?: Error }>();
-  readonly #requests = new Set<Request>();
+  /** The calls in progress, each with a promise of its end. */
+  readonly #requests = new Map<Request, Promise<void>>();
+  readonly #clock = new ExchangeClock();
   readonly #secret: Buffer;
   readonly #retryForMs: number;
   readonly #holds = new Set<Promise<void>>();
   #closer = new AbortController();
+  #measuring?: Promise<unknown>;
   #sequenceRaisedAt = -Infinity;
   #lastAcknowledged = 0;
 
@@ -97,17 +102,26 @@ export class Session {
     const request = new Request(method, path, body, headers, repeatable, options);
     const call = following(options.signal, this.closing);
     const sending = this.#stopObsolete(request);
-    this.#requests.add(request);
+    const cancels = [...this.#requests].filter(([earlier]) => request.waitsFor(earlier)).map(([, ended]) => ended);
+    let onEnd = () => {};
+    this.#requests.set(request, new Promise((resolve) => (onEnd = resolve)));
     try {
+      if (cancels.length > 0) await endsWithin(cancels, VALID_MS, call.signal);
       const isInOrder = sending.length === 0 || (await endsWithin(sending, MAX_CANCEL_WAIT_MS, call.signal));
       if (request.canFill && this.#holds.size > 0) await Promise.all(this.#holds);
+      if (request.changes && !this.#clock.isTrusted) await this.#measureClock(call.signal);
       call.signal.throwIfAborted();
-      const response = await this.#perform(request, options, call.signal);
+      let response = await this.#perform(request, options, call.signal);
+      if (request.wasTakenForLate(response)) {
+        await this.#measureClock(call.signal);
+        response = await this.#performAnew(request, response, options, call.signal);
+      }
       if (isInOrder || !request.effect.isSweeping) return response as T;
       return (await this.#cancelAgain(request, sending, response, options, call.signal)) as T;
     } finally {
       this.#requests.delete(request);
       call.abort();
+      onEnd();
     }
   }
 
@@ -133,7 +147,7 @@ export class Session {
 
   /** Ends the retries that would undo a request, and returns their attempts that are on the way. */
   #stopObsolete(request: Request): Promise<unknown>[] {
-    const obsolete = [...this.#requests].filter((earlier) => request.effect.ends(earlier.effect));
+    const obsolete = [...this.#requests.keys()].filter((earlier) => request.effect.ends(earlier.effect));
     for (const earlier of obsolete) earlier.isObsolete = true;
     return obsolete.flatMap((earlier) => earlier.sending ?? []);
   }
@@ -143,6 +157,10 @@ export class Session {
     const hasEnded = await endsWithin(overtaken, this.timeoutMs, signal);
     if (request.isObsolete) return first;
     if (!hasEnded || signal.aborted) throw new ExchangeError("IN_DOUBT", "this took effect, but an earlier request may undo it: send it again", 504);
+    return this.#performAnew(request, first, options, signal);
+  }
+
+  async #performAnew(request: Request, first: Response, options: RequestOptions, signal: AbortSignal): Promise<Response> {
     request.renew();
     const second = await this.#perform(request, options, signal);
     if (second.cancelled_orders !== undefined) second.cancelled_orders += first.cancelled_orders ?? 0;
@@ -157,11 +175,15 @@ export class Session {
   }
 
   async #perform(request: Request, options: RequestOptions, signal: AbortSignal): Promise<Response> {
-    const deadline = Date.now() + Math.min(this.#retryForMs, options.retryForMs ?? Infinity);
+    // A cancel must cover the earlier orders that it has waited for.
+    if (request.effect.isCancel) request.asked = request.stamped = new Moment();
+    const retryForMs = Math.min(this.#retryForMs, options.retryForMs ?? Infinity);
     const mayRepeat = async (delayMs: number) => {
-      if (!(Date.now() + delayMs <= deadline)) return false;
+      if (!(request.asked.ageMs + delayMs <= retryForMs)) return false;
       await sleep(delayMs, signal);
-      return Date.now() <= deadline && !signal.aborted && !request.isObsolete;
+      if (request.changes && !this.#clock.isTrusted) await this.#measureClock(signal);
+      request.prepareRetry();
+      return request.asked.ageMs <= retryForMs && !signal.aborted && !request.isObsolete;
     };
     for (;;) {
       const minSequence = options.readsOwnWrites ? this.sequence : 0;
@@ -176,11 +198,23 @@ export class Session {
       } catch (error) {
         if (!(error instanceof ExchangeError)) throw error;
         if (error.code === "SEQUENCE_NOT_REACHED" && minSequence) await this.#lowerIfLost(minSequence, signal);
-        if (await mayRepeat(request.delayAfterError(error))) continue;
+        const delayMs = request.delayAfterError(error);
+        if (error.code === STALE || error.code === EXPIRED) await this.#measureClock(signal);
+        if (await mayRepeat(delayMs)) continue;
         if (!request.inDoubt) signal.throwIfAborted();
         throw request.failure(error);
       }
     }
+  }
+
+  /** Asks for the exchange's time, once for all who need it. If that fails, the last estimate serves. */
+  async #measureClock(signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return;
+    this.#clock.distrust();
+    this.#measuring ??= this.#attempt(new Request("GET", TIME_PATH), 0, this.closing, Math.min(this.timeoutMs, MAX_CLOCK_WAIT_MS))
+      .catch(() => undefined)
+      .finally(() => (this.#measuring = undefined));
+    await endsWithin([this.#measuring], MAX_CLOCK_WAIT_MS, signal);
   }
 
   #acknowledge(sequence: number): void {
@@ -199,18 +233,22 @@ export class Session {
     this.sequence = Math.max(current.sequence, writtenSince);
   }
 
-  #attempt(request: Request, minSequence: number, signal: AbortSignal): Promise<Response> {
+  async #attempt(request: Request, minSequence: number, signal: AbortSignal, timeoutMs = this.timeoutMs): Promise<Response> {
+    const sent = new Moment();
+    const timestamp = String(this.#clock.timestamp(request.changes ? request.stamped : sent));
     const { method, headers, text: body, idempotencyKey } = request;
     const path = minSequence ? `${request.path}${request.path.includes("?") ? "&" : "?"}min_sequence=${minSequence}` : request.path;
     if (body) headers.set("Content-Type", "application/json");
     if (this.key) {
-      const now = String(Date.now());
       headers.set("X-API-Key", this.key);
-      headers.set("X-Timestamp", now);
-      headers.set("X-Signature", this.sign([now, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body ?? ""].join("\n")));
-    } else if (this.testAccount) {
-      headers.set("X-Test-Account", this.testAccount);
+      headers.set("X-Timestamp", timestamp);
+      headers.set("X-Signature", this.sign([timestamp, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body ?? ""].join("\n")));
+    } else {
+      if (this.testAccount) headers.set("X-Test-Account", this.testAccount);
+      if (request.changes) headers.set("X-Client-Time", timestamp);
     }
-    return transmit(this.url, path, { method, headers, body, signal }, this.timeoutMs);
+    const response = await transmit(this.url, path, { method, headers, body, signal }, timeoutMs);
+    if (path === TIME_PATH && response.timestamp) this.#clock.observe(response.timestamp, sent);
+    return response;
   }
 }

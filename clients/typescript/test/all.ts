@@ -3,6 +3,7 @@ import "./sdk.ts";
 import "./overrides.ts";
 import "./requests.ts";
 import "./overtaking.ts";
+import "./deadlines.ts";
 import "./streams.ts";
 import "./addresses.ts";
 import "./commands.ts";

@@ -4,6 +4,7 @@ import { Client, type ExchangeError } from "unidatum";
 
 const symbol = "DEC/USD";
 const calls: Record<string, (client: Client) => Promise<unknown>> = {
+  TIME: (client) => client.getTime(),
   ORDER: (client) => client.placeOrder({ symbol, side: "buy", type: "limit", quantity: "1", price: "10" }),
   QUOTE: (client) => client.replaceQuotes({ symbol, bids: [["10", "1"]], asks: [] }),
   CANCEL: (client) => client.cancelOrderByClientId("target"),

@@ -44,7 +44,7 @@ describe("a request", () => {
 
   it("is repeated for the timer, a test order and the kill switch", async () => {
     const relay = await Relay.start();
-    const doomed = new Client({ url: relay.url, testAccount: 1025 });
+    const doomed = await relay.client({ testAccount: 1025 });
     relay.losses = 1;
     assert.equal((await doomed.cancelAllAfter({ timeout_ms: 0 })).timeout_ms, 0);
     relay.losses = 1;
@@ -55,8 +55,9 @@ describe("a request", () => {
 
   it("names an order in doubt, so that it can be found or repeated", async () => {
     const relay = await Relay.start();
+    const impatient = await relay.client({ retryForMs: 0 });
     relay.losses = 1;
-    const error = await failureOf(new Client({ url: relay.url, retryForMs: 0 }).placeOrder(bid));
+    const error = await failureOf(impatient.placeOrder(bid));
     assert.ok(error.code === "IN_DOUBT" && error.requestId && error.clientOrderId);
     const [found] = (await client.listOrders({ client_order_id: error.clientOrderId })).orders;
     const repeated = await client.placeOrder({ ...bid, idempotency_key: error.idempotencyKey });

@@ -27,14 +27,15 @@ describe("the SDK", () => {
 
   it("places an order once although its responses are lost", async () => {
     const relay = await Relay.start();
+    const relayed = await relay.client();
     relay.losses = 2;
-    const order = await new Client({ url: relay.url }).placeOrder(bid);
+    const order = await relayed.placeOrder(bid);
     assert.deepEqual((await client.listOrders({ symbol, status: "open" })).orders.map((one) => one.order_id), [order.order_id]);
   });
 
   it("treats unsent and doubtful requests differently", async () => {
     const relay = await Relay.start();
-    const impatient = new Client({ url: relay.url, retryForMs: 0 });
+    const impatient = await relay.client({ retryForMs: 0 });
     relay.losses = 1;
     await assert.rejects(impatient.placeOrder(bid), { code: "IN_DOUBT" });
     relay.close();

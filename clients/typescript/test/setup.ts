@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer as createHttpServer, type ServerResponse } from "node:http";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import type { TestContext } from "node:test";
-import { type api, Client } from "unidatum";
+import { type api, Client, type Options } from "unidatum";
 
 export const symbol = "ETH/USD";
 export const client = new Client();
@@ -31,9 +31,10 @@ type Update = api.AccountMessage | api.WarningMessage;
 export const fillOf = (message: Update): string | undefined => (message.type === "account" ? message.fill?.trade_id : undefined);
 export const isSnapshot = (message: Update): boolean => message.type === "account" && message.snapshot;
 
-/** Starts a server for the responses that a healthy exchange cannot be made to give, and returns its address. */
-export async function scripted(test: TestContext, respond: (url: URL, response: ServerResponse) => unknown): Promise<string> {
-  const server = createHttpServer((request, response) => respond(new URL(request.url!, "http://127.0.0.1"), response));
+/** Starts a server for the responses that a healthy exchange cannot be made to give, and returns its address. It tells the time by itself. */
+export async function scripted(test: TestContext, respond: (url: URL, response: ServerResponse) => unknown, nowMs = Date.now): Promise<string> {
+  const server = createHttpServer((request, response) =>
+    request.url === "/api/v1/time" ? sendJson(response, 200, { timestamp: nowMs() }) : respond(new URL(request.url!, "http://127.0.0.1"), response));
   test.after(() => server.close().closeAllConnections());
   await once(server.listen(0, "127.0.0.1"), "listening");
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -72,6 +73,13 @@ export class Relay {
     await once(relay.#server.listen(0, "127.0.0.1"), "listening");
     relay.url = `http://127.0.0.1:${(relay.#server.address() as AddressInfo).port}`;
     return relay;
+  }
+
+  /** Returns a client that knows the exchange's time, so that the next response lost is that of its next call. */
+  async client(options: Options = {}): Promise<Client> {
+    const relayed = new Client({ url: this.url, ...options });
+    await relayed.getTime();
+    return relayed;
   }
 
   cut(): void {

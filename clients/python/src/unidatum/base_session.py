@@ -1,5 +1,6 @@
 """Signed requests, repeated until their outcome is known. Subclasses supply the I/O."""
 
+import contextlib
 import hashlib
 import hmac
 import json
@@ -9,11 +10,13 @@ import threading
 import time
 import weakref
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 from urllib.parse import urlsplit
 
-from .errors import SUPERSEDED, ExchangeError, is_superseded
+from .clock import MAX_ROUND_TRIP_SECONDS, TIME_PATH, VALID_SECONDS, ExchangeClock, Moment
+from .errors import EXPIRED, STALE, SUPERSEDED, ExchangeError, is_superseded
 from .proxy import proxy_for
 from .request import MAX_RETRY_SECONDS, Request
 
@@ -74,6 +77,7 @@ class BaseSession(ABC):
         self._sequence_raised_at = float("-inf")
         self._last_acknowledged = 0
         self._times_closed = 0
+        self._clock = ExchangeClock()
         self._reset_process_state()
         _sessions.add(self)
 
@@ -89,10 +93,16 @@ class BaseSession(ABC):
             obsolete = [earlier for earlier in list(self._requests) if request.effect.ends(earlier.effect)]
             for earlier in obsolete:
                 earlier.is_obsolete = True
+            cancels = [earlier for earlier in list(self._requests) if request.waits_for(earlier)]
             self._requests.add(request)
         try:
+            cancels = [cancel for cancel in cancels if self._can_end(cancel)]
+            await self._wait_until(lambda: request.is_obsolete or self._requests.isdisjoint(cancels), VALID_SECONDS)
             is_in_order = await self._await_attempts(obsolete, MAX_CANCEL_WAIT_SECONDS)
             response = await self._repeat(request)
+            if request.was_taken_for_late(response):
+                self._clock.distrust()
+                response = await self._repeat_anew(request, response)
             overtaken = [earlier for earlier in obsolete if self._can_end(earlier)]
             if is_in_order or not overtaken or not request.effect.is_sweeping:
                 return response
@@ -107,8 +117,11 @@ class BaseSession(ABC):
 
     async def _await_attempts(self, requests: list[Request], seconds: float) -> bool:
         """Returns whether none of the requests has an attempt on the way any more."""
+        return await self._wait_until(lambda: not any(request.is_sending for request in requests), seconds)
+
+    async def _wait_until(self, condition: Callable[[], bool], seconds: float) -> bool:
         deadline = time.monotonic() + seconds
-        while any(request.is_sending for request in requests):
+        while not condition():
             if time.monotonic() >= deadline:
                 return False
             await self._sleep(POLL_SECONDS)
@@ -122,6 +135,9 @@ class BaseSession(ABC):
             return first
         if not has_ended or self._times_closed != times_closed:
             raise ExchangeError("IN_DOUBT", "this took effect, but an earlier request may undo it: send it again", 504)
+        return await self._repeat_anew(request, first)
+
+    async def _repeat_anew(self, request: Request, first: dict[str, Any]) -> dict[str, Any]:
         request.renew()
         second: dict[str, Any] = await self._repeat(request)
         if "cancelled_orders" in second:
@@ -129,16 +145,22 @@ class BaseSession(ABC):
         return second
 
     async def _repeat(self, request: Request) -> Any:
-        # The wall clock, since the monotonic one stands still while a laptop sleeps.
-        deadline = time.time() + self._retry_for
         times_closed = self._times_closed
+        if request.changes:
+            await self._check_clock()
+        if request.effect.is_cancel:
+            # It must cover the earlier orders that it has waited for.
+            request.asked = request.stamped = Moment()
 
         async def may_repeat(delay: float | None) -> bool:
             if delay is None or self._times_closed != times_closed:
                 return False
             await self._sleep(delay)
+            if request.changes:
+                await self._check_clock()
+            request.prepare_retry()
             is_wanted = request.is_wanted() and not request.is_obsolete
-            return time.time() <= deadline and self._times_closed == times_closed and is_wanted
+            return request.asked.age <= self._retry_for and self._times_closed == times_closed and is_wanted
 
         while True:
             min_sequence = self.sequence if request.reads_own_writes else 0
@@ -149,13 +171,31 @@ class BaseSession(ABC):
             else:
                 if request.changes and isinstance(response, dict):
                     self._acknowledge(response.get("sequence", 0))
-                    if await may_repeat(request.delay_after_response(response, deadline)):
+                    if await may_repeat(request.delay_after_response(response, self._retry_for)):
                         continue
                 return response
             if last.code == "SEQUENCE_NOT_REACHED" and min_sequence:
                 await self._lower_if_lost(min_sequence)
-            if not await may_repeat(request.delay_after_error(last, deadline)):
+            delay = request.delay_after_error(last, self._retry_for)
+            if last.code in (STALE, EXPIRED):
+                self._clock.distrust()
+                await self._check_clock()
+            if not await may_repeat(delay):
                 raise request.failure(last)
+
+    async def _check_clock(self) -> None:
+        """Asks for the exchange's time, unless it is known. If that fails, the last estimate serves."""
+        if self._clock.is_trusted:
+            return
+        if not self._measuring.acquire(blocking=False):
+            await self._wait_until(lambda: not self._measuring.locked(), MAX_ROUND_TRIP_SECONDS)
+            return
+        measuring = self._measuring
+        try:
+            with contextlib.suppress(ExchangeError):
+                await self._send(Request("GET", TIME_PATH), 0)
+        finally:
+            measuring.release()
 
     @abstractmethod
     async def _transmit(self, method: str, path: str, body: bytes | None, headers: dict[str, str]) -> Response:
@@ -167,6 +207,7 @@ class BaseSession(ABC):
     def _reset_process_state(self) -> None:
         """Creates what a forked child must not share with its parent."""
         self._lock = threading.RLock()
+        self._measuring = threading.Lock()
         self._requests: set[Request] = set()
         self.holders: dict[str, Holder] = {}
         """For the SDK's own modules: the logical connections that are open or superseded, by id."""
@@ -191,16 +232,22 @@ class BaseSession(ABC):
                 self.sequence = max(current["sequence"], written_since)
 
     async def _attempt(self, request: Request, min_sequence: int) -> Any:
-        path = request.path
+        """A subclass may make it wait its turn."""
+        return await self._send(request, min_sequence)
+
+    async def _send(self, request: Request, min_sequence: int) -> Any:
+        path, sent = request.path, Moment()
+        timestamp = str(self._clock.timestamp(request.stamped if request.changes else sent))
         if min_sequence:
             path += f"{'&' if '?' in path else '?'}min_sequence={min_sequence}"
         headers = request.headers | ({"Content-Type": "application/json"} if request.text else {})
         if self.key:
-            now, once = str(time.time_ns() // 1_000_000), headers.get("Idempotency-Key")
-            signature = self.sign("\n".join([now, request.method, path, *([once] if once else []), request.text]))
-            headers |= {"X-API-Key": self.key, "X-Timestamp": now, "X-Signature": signature}
-        elif self.test_account:
-            headers["X-Test-Account"] = self.test_account
+            once = headers.get("Idempotency-Key")
+            signature = self.sign("\n".join([timestamp, request.method, path, *([once] if once else []), request.text]))
+            headers |= {"X-API-Key": self.key, "X-Timestamp": timestamp, "X-Signature": signature}
+        else:
+            headers |= {"X-Test-Account": self.test_account} if self.test_account else {}
+            headers |= {"X-Client-Time": timestamp} if request.changes else {}
         with self._lock:
             self._check_still_wanted(request)
             request.is_sending = True
@@ -208,7 +255,10 @@ class BaseSession(ABC):
             response = await self._transmit(request.method, path, request.text.encode() or None, headers)
         finally:
             request.is_sending = False
-        return self._decode(path, response)
+        content = self._decode(path, response)
+        if path == TIME_PATH and isinstance(content, dict) and "timestamp" in content:
+            self._clock.observe(content["timestamp"], sent)
+        return content
 
     def _check_still_wanted(self, request: Request) -> None:
         if request.is_obsolete:

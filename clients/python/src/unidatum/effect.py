@@ -38,6 +38,11 @@ class Effect:
         if "sub_account" in parameters and path != TIMER:
             self._ends = set()
 
+    @property
+    def is_cancel(self) -> bool:
+        """Whether it only ends things, so that the exchange executes it however late it comes."""
+        return self.reduces_risk and not self._sets
+
     def ends(self, earlier: "Effect") -> bool:
         """Whether the earlier request would undo this one if it arrived later."""
         return not self._ends.isdisjoint(earlier._sets)

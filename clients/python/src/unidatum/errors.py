@@ -3,6 +3,8 @@
 from typing import Any
 
 SUPERSEDED = "CONNECTION_SUPERSEDED"
+EXPIRED = "EXPIRED_COMMAND"
+STALE = "STALE_TIMESTAMP"
 
 
 class ExchangeError(Exception):

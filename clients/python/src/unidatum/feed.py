@@ -42,6 +42,7 @@ class Feed:
     def authentication(self, welcome: Message) -> Message:
         if not self.session.key:
             return {"type": "auth"} | ({"account": self.session.test_account} if self.session.test_account else {})
-        now = time.time_ns() // 1_000_000
+        # The exchange's own time is right whatever this computer's clock says.
+        now = round(datetime.fromisoformat(welcome["time"]).timestamp() * 1000)
         signature = self.session.sign(f"{now}\nAUTH\n{welcome['connection_id']}\n")
         return {"type": "auth", "api_key": self.session.key, "timestamp": now, "signature": signature}

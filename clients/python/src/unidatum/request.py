@@ -3,17 +3,17 @@
 import json
 import random
 import threading
-import time
 import uuid
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from . import client_ids
+from .clock import VALID_SECONDS, Moment
 from .effect import Effect
-from .errors import ExchangeError, is_superseded
+from .errors import EXPIRED, STALE, ExchangeError, is_superseded
 from .values import as_text, plain
 
-# The exchange remembers an idempotency key for 25 s, and takes a signature for 10 s: a later repetition could arrive
+# The exchange remembers an idempotency key for 25 s, and an attempt is valid for 10 s: a later repetition could arrive
 # as a new request.
 MAX_RETRY_SECONDS = 14.0
 MAX_ATTEMPTS = 12
@@ -51,6 +51,8 @@ class Request:
         self.text = "" if body is None else json.dumps(fields)
         self.effect = Effect(method, path, fields)
         self.thread = threading.get_ident()
+        self.asked = self.stamped = Moment()
+        """When the call was made, and the moment whose time the next attempt carries."""
         self.is_sending = False
         self.is_obsolete = False
         """Whether a later request has ended what this one sets up, so that it must not be sent any more."""
@@ -71,26 +73,50 @@ class Request:
             names = f"client_order_id {', '.join(map(str, filter(None, self._client_order_ids)))}; {names}"
         return f"check whether the request took effect before you send it again: {names}"
 
+    def waits_for(self, earlier: "Request") -> bool:
+        """Whether the earlier request is a cancel that would end this one's orders if it, or its retry, came later."""
+        return earlier.effect.is_cancel and earlier.effect.ends(self.effect)
+
     def renew(self) -> None:
         """Makes this a new request with the same content, which the exchange executes again."""
         self.headers["Idempotency-Key"] = client_ids.new_key()
+        self.asked = self.stamped = Moment()
         self._in_doubt, self._attempts = False, 0
 
-    def delay_after_error(self, error: ExchangeError, deadline: float) -> float | None:
+    def prepare_retry(self) -> None:
+        # With its first time, a late cancel spares the orders that were placed after it.
+        if not self.effect.is_cancel:
+            self.stamped = Moment()
+
+    def delay_after_error(self, error: ExchangeError, retry_for: float) -> float | None:
         """Returns the seconds until the next attempt, or None if there is to be none."""
         self._in_doubt |= self.changes and error.status >= 500 and error.status != 503
-        if not error.transient or self._in_doubt and not self._repeatable:
+        if self._was_late(error):
+            if not self.effect.is_cancel:
+                return None
+            # Older gateways refuse a late cancel, and it must still cancel.
+            self.stamped = Moment()
+        if not error.transient and error.code != STALE or self._in_doubt and not self._repeatable:
             return None
-        return self._delay(error.retry_after, deadline)
+        return self._delay(error.retry_after, retry_for)
 
-    def delay_after_response(self, response: dict[str, Any], deadline: float) -> float | None:
+    def delay_after_response(self, response: dict[str, Any], retry_for: float) -> float | None:
         """A batch is sent again while one of its entries is in doubt."""
         results = response.get("results", [])
+        for result in results:
+            # The exchange may have forgotten an earlier attempt by now.
+            if self._in_doubt and result.get("error", {}).get("code") == EXPIRED:
+                result["status"], result["error"] = 504, {"code": "IN_DOUBT", "message": self.advice}
         for result, client_order_id in zip(results, self._client_order_ids, strict=False):
             if result.get("status") == 504 and client_order_id:
                 result["error"]["client_order_id"] = client_order_id
         self._in_doubt = any(result.get("status") == 504 for result in results)
-        return self._delay(0, deadline) if self._in_doubt else None
+        return self._delay(0, retry_for) if self._in_doubt else None
+
+    def was_taken_for_late(self, response: object) -> bool:
+        """Whether a timely cancel has spared orders, which means that it carried a wrong time."""
+        has_spared = isinstance(response, dict) and "spared_orders" in response
+        return self.effect.is_cancel and has_spared and self.stamped.age < VALID_SECONDS
 
     def failure(self, last: ExchangeError) -> ExchangeError:
         """Returns the error to raise after the last attempt."""
@@ -99,13 +125,22 @@ class Request:
         if self._in_doubt and (last.transient or last.status in (401, 408) or is_superseded(last)):
             error = ExchangeError("IN_DOUBT", f"{self.advice} ({last.message})", 504, last.request_id)
             error.__cause__ = last
+        elif self._was_late(last):
+            error = ExchangeError(
+                EXPIRED, "this reached the exchange too late, and had no effect", 503, last.request_id
+            )
+            error.__cause__ = last
         error.request_id = error.request_id or self.headers["X-Request-Id"]
         error.idempotency_key = self.headers.get("Idempotency-Key")
         error.client_order_ids = self._client_order_ids
         return error
 
-    def _delay(self, minimum: float, deadline: float) -> float | None:
+    def _was_late(self, error: ExchangeError) -> bool:
+        """Tells a request that was delayed from one that carried a wrong time."""
+        return self.changes and error.code in (STALE, EXPIRED) and self.stamped.age >= VALID_SECONDS
+
+    def _delay(self, minimum: float, retry_for: float) -> float | None:
         self._attempts += 1
         delay = max(minimum, back_off(self._attempts))
-        has_time = self._attempts < MAX_ATTEMPTS and time.time() + delay <= deadline
+        has_time = self._attempts < MAX_ATTEMPTS and self.asked.age + delay <= retry_for
         return delay if has_time and not self.is_obsolete and self.is_wanted() else None

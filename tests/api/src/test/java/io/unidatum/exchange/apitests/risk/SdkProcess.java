@@ -53,6 +53,8 @@ final class SdkProcess implements AutoCloseable {
     }
 
     RiskClient client(final int port, final long account) {
+        // A client that did not know the exchange's time yet would hold its order back until the cancel stops it.
+        call(port, account, "TIME").join();
         return new RiskClient() {
             private CompletableFuture<String> order;
 
