@@ -49,7 +49,7 @@ export async function cancelAll({ market: { symbol }, account, api, news }) {
     return;
   }
   try {
-    const response = await news.own(api.delete(`/api/v1/orders?symbol=${symbol.replace('/', '-')}`), open);
+    const response = await news.own(api.cancelAll(symbol), open);
     notify(t`Orders cancelled: ${response.cancelled_orders}.`, 'done');
   } catch (error) {
     notify(/** @type {Error} */ (error).message, 'error');

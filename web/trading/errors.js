@@ -9,6 +9,7 @@ const EXPLANATIONS = [
     ['IN_DOUBT'],
     t`The exchange did not respond in time. It may have executed your request: check your orders before you try again.`,
   ],
+  [['EXPIRED_COMMAND'], t`Your request was delayed for too long, so it was not executed.`],
   [['INTERNAL'], t`The exchange had an internal error. Check the result before you try again.`],
   [['HISTORY_ARCHIVED'], t`Some of these days are archived. Choose later ones, or ask support.`],
   [['RATE_LIMITED'], t`Too many requests. Wait a moment.`],

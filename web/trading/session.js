@@ -1,6 +1,7 @@
 // Who trades here: somebody who logged in, a test account of the development mode, or an API key whose secret this page
 // alone can use.
 
+import { exchangeClock } from './clock.js';
 import { Source, notify } from './dom.js';
 import { keep, kept, forget } from './keychain.js';
 import { people } from './people.js';
@@ -21,7 +22,6 @@ export class Session extends Source {
   person = null;
   /** Null until the exchange has said it. */
   developmentMode = null;
-  clockOffset = 0;
   /** E-mail address of whoever logged in, once it is known. */
   email = null;
   /** Asked for at once: the answer is here when the first connection is. */
@@ -183,15 +183,16 @@ export class Session extends Source {
     }
   }
 
-  /** Headers that say who asks. */
-  async headers(method, path, body, idempotencyKey) {
+  /** Headers that say who asks. Without a time in ms, a signature has the present one. */
+  async headers(method, path, body, idempotencyKey, timeMs) {
+    const now = this.key && (timeMs ?? (await exchangeClock.timestamp()));
     if (this.person) {
       return { 'X-Session-Account': this.person };
     }
     if (!this.key) {
       return this.account ? { 'X-Test-Account': this.account } : {};
     }
-    const timestamp = String(Date.now() + this.clockOffset);
+    const timestamp = String(now);
     const parts = [timestamp, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body];
     return { 'X-API-Key': this.key.id, 'X-Timestamp': timestamp, 'X-Signature': await this.sign(parts.join('\n')) };
   }
@@ -213,7 +214,7 @@ export class Session extends Source {
     if (!this.key) {
       return null;
     }
-    const timestamp = Date.now() + this.clockOffset;
+    const timestamp = await exchangeClock.timestamp();
     const signature = await this.sign(`${timestamp}\nAUTH\n${connectionId}\n`);
     return { type: 'auth', api_key: this.key.id, timestamp, signature };
   }

@@ -1,5 +1,6 @@
 // One WebSocket for all that changes. It notices within seconds that nobody is there, and connects anew by itself.
 
+import { Moment, exchangeClock } from './clock.js';
 import { Source } from './dom.js';
 
 const PING_MS = 2_000;
@@ -63,10 +64,10 @@ export class Stream extends Source {
       return;
     }
     clearTimeout(this.timer);
-    this.begun = Date.now();
+    this.begun = new Moment();
     const socket = new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/api/v1/websocket`);
     this.socket = socket;
-    this.asked = this.begun;
+    this.asked = Date.now();
     this.heard = 0;
     socket.onmessage = (event) => {
       this.heard = Date.now();
@@ -93,8 +94,8 @@ export class Stream extends Source {
 
   take(socket, message) {
     if (message.type === 'welcome') {
-      this.timeoutMs = Math.max(SILENCE_MS, 2 * (Date.now() - this.begun));
-      this.session.clockOffset = Date.parse(message.time) - Date.now();
+      this.timeoutMs = Math.max(SILENCE_MS, 2 * this.begun.ageMs);
+      exchangeClock.observe(Date.parse(message.time), this.begun);
       this.welcome = message;
       this.ready = true;
       this.become('live');

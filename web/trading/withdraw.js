@@ -1,6 +1,7 @@
 // The dialog that sends money out: it says what was understood, and asks once before the money is gone.
 
 import { allowedAddresses } from './address-book.js';
+import { exchangeClock } from './clock.js';
 import { DECIMALS, editable, read, show, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { confirmed, dialog } from './dialog.js';
@@ -87,7 +88,7 @@ export async function withdraw(asset, { api, account, session, news }) {
 
   const request = async (terms) => {
     const watching = new AbortController();
-    const search = watchWithdrawal(account, terms, Date.now() + session.clockOffset, watching.signal);
+    const search = watchWithdrawal(account, terms, await exchangeClock.timestamp(), watching.signal);
     try {
       const withdrawal = await api.post('/api/v1/account/withdrawals', terms);
       box.close();

@@ -18,7 +18,10 @@ async function outcomeOf({ mock }, statuses) {
   mock.method(Date, 'now', () => 3_000 * keys.length);
   mock.method(globalThis, 'setTimeout', queueMicrotask);
   /** @type {(path: string, request: { headers: Record<string, string> }) => Promise<Response>} */
-  const respond = async (_path, { headers }) => {
+  const respond = async (path, { headers }) => {
+    if (path === '/api/v1/time') {
+      return Response.json({ timestamp: Date.now() });
+    }
     const status = statuses[keys.length] ?? statuses.at(-1);
     keys.push(headers['Idempotency-Key']);
     if (status === LOST) {
