@@ -1,5 +1,6 @@
 // The class of clients/ccxt: trades by all that the exchange's own API has, over REST and the stream.
 import assert from "node:assert";
+import { RequestTimeout } from "./src/base/errors.js";
 import Unidatum from "./src/pro/unidatum.js";
 
 const { EXCHANGE_REST, CLIENT_KEY, CLIENT_SECRET, OTHER_KEY, OTHER_SECRET } = process.env;
@@ -78,6 +79,51 @@ async function overRest(client) {
   await client.cancelAllOrdersAfter(0);
 }
 
+async function withAWrongClock(client) {
+  let errorMs = 3_600_000;
+  client.milliseconds = () => Date.now() + errorMs;
+  await client.createOrder(symbol, "limit", "buy", 0.1, 1500);
+  errorMs += 30_000;
+  await client.createOrderWs(symbol, "limit", "buy", 0.1, 1500);
+  errorMs += 30_000;
+  await client.createOrder(symbol, "limit", "buy", 0.1, 1500);
+  errorMs = -60_000;
+  assert.strictEqual((await client.cancelAllOrdersWs(symbol))[0].info.cancelled_orders, 3);
+  for (const cancelAll of [client.cancelAllOrders, client.cancelAllOrdersWs]) {
+    await client.createOrder(symbol, "limit", "buy", 0.1, 1500);
+    // This stands for a step back that the client has not noticed.
+    client.options.timeDifference += 30_000;
+    await cancelAll.call(client, symbol);
+    assert.deepStrictEqual(await client.fetchOpenOrders(symbol), []);
+  }
+  errorMs = 0;
+}
+
+async function withALostResponse(client) {
+  const { fetch } = client;
+  client.fetch = async (url, method, ...rest) => {
+    const response = await fetch.call(client, url, method, ...rest);
+    if (method !== "POST") return response;
+    client.fetch = fetch;
+    throw new RequestTimeout("the response was lost");
+  };
+  await client.createOrder(symbol, "limit", "buy", 0.1, 1500, { maxRetriesOnFailure: 1 });
+  assert.strictEqual((await client.cancelAllOrders(symbol))[0].info.cancelled_orders, 1);
+}
+
+async function withALongQueue(client) {
+  const { throttle } = client;
+  let waitedMs = 0;
+  // The order was asked for 11 s before it leaves the queue.
+  client.milliseconds = () => Date.now() - 11_000 + waitedMs;
+  client.throttle = (cost) => {
+    waitedMs = 11_000;
+    return throttle.call(client, cost);
+  };
+  await assert.rejects(client.createOrder(symbol, "limit", "buy", 0.1, 1500), { name: "InvalidNonce" });
+  client.throttle = throttle;
+}
+
 const client = new Unidatum({ hostname, apiKey: CLIENT_KEY, secret: CLIENT_SECRET });
 const other = new Unidatum({ hostname, apiKey: OTHER_KEY, secret: OTHER_SECRET });
 try {
@@ -88,6 +134,9 @@ try {
   await other.createOrder(symbol, "limit", "sell", 5, 2100);
   await overTheStream(client, other);
   await overRest(client);
+  await withALostResponse(client);
+  await withALongQueue(client);
+  await withAWrongClock(client);
 } finally {
   await other.cancelAllOrders(symbol);
   await Promise.all([client.close(), other.close()]);

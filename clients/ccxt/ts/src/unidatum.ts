@@ -146,6 +146,15 @@ export default class unidatum extends Exchange {
                 },
             },
             'precisionMode': TICK_SIZE,
+            'options': {
+                'adjustForTimeDifference': true, // the exchange counts an order's deadline from its timestamp
+                'timeDifference': 0, // the local clock minus the exchange's
+                'timeDifferenceLoadedAt': 0,
+                'timeDifferenceMaxAge': 60000,
+                'validFor': 10000, // how long after its timestamp the exchange executes an order
+                'renewFor': 14000, // it remembers a key for 25 s, so the last retry must have expired by then
+                'changes': {}, // the calls in progress, by idempotency key
+            },
             'requiredCredentials': {
                 'apiKey': true,
                 'secret': true,
@@ -234,6 +243,7 @@ export default class unidatum extends Exchange {
                 'exact': {
                     'ACCOUNT_BLOCKED': AccountSuspended,
                     'DUPLICATE_CLIENT_ORDER_ID': DuplicateOrderId,
+                    'EXPIRED_COMMAND': InvalidNonce, // it came too late, and had no effect
                     'HISTORY_UNAVAILABLE': ExchangeNotAvailable,
                     'IN_DOUBT': RequestTimeout, // it may have had its effect: ask by clientOrderId
                     'INSTRUMENT_CANCEL_ONLY': MarketClosed,
@@ -903,8 +913,20 @@ export default class unidatum extends Exchange {
     async cancelAllOrders (symbol: Str = undefined, params = {}): Promise<Order[]> {
         await this.loadMarkets ();
         const request: Dict = (symbol === undefined) ? { 'all': 'true' } : { 'symbol': this.marketId (symbol) };
+        const askedAt = this.milliseconds ();
         const response = await this.privateDeleteApiV1Orders (this.extend (request, params));
-        return [ this.safeOrder ({ 'info': response }) ];
+        const result = [ this.safeOrder ({ 'info': response }) ];
+        if (this.wasTakenForLate (response, askedAt)) {
+            this.options['timeDifferenceLoadedAt'] = 0;
+            const second = await this.privateDeleteApiV1Orders (this.extend (request, params));
+            result.push (this.safeOrder ({ 'info': second }));
+        }
+        return result;
+    }
+
+    wasTakenForLate (response, askedAt: number): boolean {
+        // a timely cancel that has spared orders carried a wrong time
+        return (this.safeInteger (response, 'spared_orders', 0) > 0) && ((this.milliseconds () - askedAt) < this.options['validFor']);
     }
 
     /**
@@ -1251,10 +1273,98 @@ export default class unidatum extends Exchange {
         } as Transaction;
     }
 
+    isTimeDifferenceKnown (): boolean {
+        // sleep and steps of the clock also show in this age
+        const age = this.milliseconds () - this.options['timeDifferenceLoadedAt'];
+        return !this.options['adjustForTimeDifference'] || ((age >= 0) && (age < this.options['timeDifferenceMaxAge']));
+    }
+
+    async checkTimeDifference () {
+        if (this.isTimeDifferenceKnown ()) {
+            return;
+        }
+        try {
+            await this.loadTimeDifference ();
+            this.options['timeDifferenceLoadedAt'] = this.milliseconds ();
+        } catch (e) {
+            // the last difference serves, because a cancel must go out even if the exchange is overloaded
+            this.options['timeDifferenceLoadedAt'] = 0;
+        }
+    }
+
+    isCancel (method: string, params: Dict): boolean {
+        const entries = this.safeList (params, 'orders', []);
+        const cancels = this.filterBy (entries, 'op', 'cancel');
+        const entryCount = entries.length;
+        const cancelCount = cancels.length;
+        return (method === 'DELETE') || ((entryCount > 0) && (cancelCount === entryCount));
+    }
+
+    async request (path: string, api: string[] = [ 'public' ], method = 'GET', params: Dict = {}, config = {}) {
+        if (api[0] === 'public') {
+            return await this.fetch2 (path, api, method, params, config);
+        }
+        // the rate limiter's queue and maxRetriesOnFailure both come before sign (), which finds the call by its key
+        const key = this.uuid ();
+        const isCancel = this.isCancel (method, params);
+        const askedAt = this.milliseconds ();
+        this.options['changes'][key] = { 'isCancel': isCancel, 'askedAt': askedAt, 'attempts': 0 };
+        const keyed = (method === 'GET') ? params : this.extend (params, { 'changeKey': key });
+        let response = undefined;
+        try {
+            response = await this.requestInTime (key, path, api, method, keyed, config);
+        } catch (e) {
+            delete this.options['changes'][key];
+            throw e;
+        }
+        delete this.options['changes'][key];
+        return response;
+    }
+
+    async requestInTime (key: string, path: string, api: string[], method: string, params: Dict, config: Dict) {
+        await this.checkTimeDifference ();
+        try {
+            return await this.fetch2 (path, api, method, params, config);
+        } catch (e) {
+            if (!(e instanceof InvalidNonce)) {
+                throw e;
+            }
+            this.options['timeDifferenceLoadedAt'] = 0;
+            const change = this.options['changes'][key];
+            if ((change['attempts'] > 1) && !change['isCancel']) {
+                throw new RequestTimeout (this.id + ' a retry came too late, but an earlier attempt may have had its effect');
+            }
+            const wasLate = (this.milliseconds () - change['askedAt']) >= this.options['validFor'];
+            if (wasLate && !change['isCancel'] && (method !== 'GET')) {
+                throw e;
+            }
+        }
+        // the clock was wrong, or an older gateway has refused a late cancel
+        this.options['changes'][key]['attempts'] = 0;
+        await this.checkTimeDifference ();
+        return await this.fetch2 (path, api, method, params, config);
+    }
+
+    attemptTime (key: string): number {
+        const now = this.milliseconds ();
+        const change = this.options['changes'][key];
+        const isRetry = change['attempts'] > 0;
+        this.options['changes'][key]['attempts'] = this.sum (change['attempts'], 1);
+        if (change['isCancel'] && !isRetry) {
+            // it must cover the orders that were ahead of it in the queue, but no retry may cover later ones
+            this.options['changes'][key]['askedAt'] = now;
+            return now;
+        }
+        const age = now - change['askedAt'];
+        const isRenewed = isRetry && !change['isCancel'] && (age >= 0) && (age <= this.options['renewFor']);
+        return isRenewed ? now : change['askedAt'];
+    }
+
     sign (path: string, api: string[] = [ 'public' ], method = 'GET', params: Dict = {}): Dict {
         const access = api[0];
         let target = '/' + this.implodeParams (path, params);
-        const rest = this.omit (params, this.extractParams (path));
+        const key = this.safeString (params, 'changeKey');
+        const rest = this.omit (this.omit (params, 'changeKey'), this.extractParams (path));
         const hasBody = (method === 'POST') || (method === 'PUT');
         if (!hasBody && (Object.keys (rest).length > 0)) {
             target += '?' + this.urlencode (rest);
@@ -1265,19 +1375,28 @@ export default class unidatum extends Exchange {
         }
         this.checkRequiredCredentials ();
         const body = hasBody ? this.json (rest) : undefined;
-        const timestamp = this.nonce ().toString ();
-        const text = timestamp + '\n' + method + '\n' + target + '\n' + (hasBody ? body : '');
+        let time = this.nonce ();
+        let keyLine = '';
+        if (key !== undefined) {
+            time = this.attemptTime (key) - this.options['timeDifference'];
+            keyLine = key + '\n';
+        }
+        const timestamp = time.toString ();
+        const text = timestamp + '\n' + method + '\n' + target + '\n' + keyLine + (hasBody ? body : '');
         const headers: Dict = {
             'Content-Type': 'application/json',
             'X-API-Key': this.apiKey,
             'X-Timestamp': timestamp,
             'X-Signature': this.hmac (this.encode (text), this.base16ToBinary (this.secret), sha256),
         };
+        if (key !== undefined) {
+            headers['Idempotency-Key'] = key;
+        }
         return { 'url': url, 'method': method, 'body': body, 'headers': headers };
     }
 
     nonce () {
-        return this.milliseconds ();
+        return this.milliseconds () - this.options['timeDifference'];
     }
 
     handleErrors (code: int, reason: string, url: string, method: string, headers: Dict, body: string, response, requestHeaders, requestBody) {

@@ -2,7 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import unidatumRest from '../unidatum.js';
-import { AuthenticationError, ChecksumError, ExchangeError } from '../base/errors.js';
+import { AuthenticationError, ChecksumError, ExchangeError, InvalidNonce } from '../base/errors.js';
 import { ArrayCache, ArrayCacheBySymbolById, ArrayCacheByTimestamp } from '../base/ws/Cache.js';
 import Client from '../base/ws/Client.js';
 import type { Balances, Dict, Int, Num, OHLCV, Order, OrderBook, OrderSide, OrderType, Str, Strings, Ticker, Tickers, Trade } from '../base/types.js';
@@ -267,6 +267,10 @@ export default class unidatum extends unidatumRest {
     async authenticate () {
         this.checkRequiredCredentials ();
         const url = this.wsUrl ();
+        if (!this.isTimeDifferenceKnown ()) {
+            // all who wait share one ping, and so stay in their order
+            await this.watch (url, 'time', { 'type': 'ping', 'id': 'time' }, 'time');
+        }
         const client = this.client (url);
         const messageHash = 'authenticated';
         if (messageHash in client.subscriptions) {
@@ -277,7 +281,7 @@ export default class unidatum extends unidatumRest {
         if (connectionId === undefined) {
             connectionId = await this.watch (url, 'welcome', undefined, 'welcome');
         }
-        const timestamp = this.milliseconds ();
+        const timestamp = this.nonce ();
         const text = timestamp.toString () + '\nAUTH\n' + connectionId + '\n';
         const request: Dict = {
             'type': 'auth',
@@ -292,7 +296,17 @@ export default class unidatum extends unidatumRest {
     handleWelcome (client: Client, message) {
         const connectionId = this.safeString (message, 'connection_id');
         client.subscriptions['connectionId'] = connectionId;
+        // older gateways refuse an order that has a timestamp
+        client.subscriptions['takesTimestamps'] = ('timestamp_window_ms' in message);
         client.resolve (connectionId, 'welcome');
+    }
+
+    handleTime (client: Client, message) {
+        const now = this.milliseconds ();
+        this.options['timeDifference'] = now - this.parse8601 (this.safeString (message, 'time'));
+        this.options['timeDifferenceLoadedAt'] = now;
+        delete client.subscriptions['time'];
+        client.resolve (true, 'time');
     }
 
     handleAuthenticated (client: Client, message) {
@@ -401,9 +415,32 @@ export default class unidatum extends unidatumRest {
     }
 
     async requestWs (request: Dict) {
+        const askedAt = this.milliseconds ();
+        const keyed = this.extend ({ 'idempotency_key': this.uuid () }, request);
+        try {
+            return await this.attemptWs (keyed, askedAt);
+        } catch (e) {
+            const isWrongClock = (e instanceof InvalidNonce) && ((this.milliseconds () - askedAt) < this.options['validFor']);
+            if (!isWrongClock) {
+                throw e;
+            }
+        }
+        return await this.attemptWs (keyed, askedAt);
+    }
+
+    async attemptWs (request: Dict, askedAt: number) {
         await this.authenticate ();
+        const url = this.wsUrl ();
+        const client = this.client (url);
         const messageHash = this.uuid ();
-        return await this.watch (this.wsUrl (), messageHash, this.extend ({ 'id': messageHash, 'idempotency_key': messageHash }, request), messageHash);
+        const message: Dict = { 'id': messageHash };
+        if (this.safeBool (client.subscriptions, 'takesTimestamps', false)) {
+            // an order ages while it waits for the connection; a cancel must cover the orders that waited with it
+            const isCancel = (request['type'] === 'cancel') || (request['type'] === 'cancel_all');
+            const time = isCancel ? this.milliseconds () : askedAt;
+            message['timestamp'] = time - this.options['timeDifference'];
+        }
+        return await this.watch (url, messageHash, this.extend (message, request), messageHash);
     }
 
     /**
@@ -473,8 +510,15 @@ export default class unidatum extends unidatumRest {
         if (symbol !== undefined) {
             request['symbol'] = this.marketId (symbol);
         }
+        const askedAt = this.milliseconds ();
         const response = await this.requestWs (this.extend (request, params));
-        return [ this.safeOrder ({ 'info': response }) ];
+        const result = [ this.safeOrder ({ 'info': response }) ];
+        if (this.wasTakenForLate (response, askedAt)) {
+            this.options['timeDifferenceLoadedAt'] = 0;
+            const second = await this.requestWs (this.extend (request, params));
+            result.push (this.safeOrder ({ 'info': second }));
+        }
+        return result;
     }
 
     handleResponse (client: Client, message) {
@@ -490,6 +534,9 @@ export default class unidatum extends unidatumRest {
             throw new ExchangeError (feedback);
         } catch (e) {
             error = e;
+        }
+        if (error instanceof InvalidNonce) {
+            this.options['timeDifferenceLoadedAt'] = 0;
         }
         if (messageHash !== undefined) {
             delete client.subscriptions[messageHash];
@@ -517,6 +564,9 @@ export default class unidatum extends unidatumRest {
         const type = this.safeString (message, 'type');
         if ((type === 'pong') || (type === 'heartbeat')) {
             client.lastPong = this.milliseconds ();
+            if (this.safeString (message, 'id') === 'time') {
+                this.handleTime (client, message);
+            }
             return;
         }
         const method = this.safeValue (methods, type);
