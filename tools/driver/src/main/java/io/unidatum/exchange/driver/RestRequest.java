@@ -20,6 +20,9 @@ public record RestRequest(String method, String path, List<Header> headers, Stri
     /** The header that names the account in development mode. */
     public static final String TEST_ACCOUNT = "X-Test-Account";
 
+    /** The header with the client's time, for a request without a signature. Older gateways ignore it. */
+    public static final String CLIENT_TIME = "X-Client-Time";
+
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
     private static final String HMAC = "HmacSHA256";
 
@@ -86,6 +89,14 @@ public record RestRequest(String method, String path, List<Header> headers, Stri
     /** Returns a copy with an idempotency key, or this request if the key is null. */
     public RestRequest withIdempotencyKey(final String key) {
         return key == null ? this : with(IDEMPOTENCY_KEY, key);
+    }
+
+    /**
+     * Returns a copy that carries the present time, from which the gateway counts the deadline of an order. The time is
+     * this machine's, which the tools share with their development exchange. A read is returned as it is.
+     */
+    public RestRequest stamped() {
+        return "GET".equals(method) ? this : with(CLIENT_TIME, Long.toString(System.currentTimeMillis()));
     }
 
     /** Returns a copy that is signed with an API key. Add the idempotency key first, because it is signed too. */

@@ -65,6 +65,6 @@ public final class Trader {
     }
 
     private RestRequest request(final String method, final String path, final String text) {
-        return RestRequest.of(method, path, text).as(account).withJsonType();
+        return RestRequest.of(method, path, text).as(account).withJsonType().stamped();
     }
 }

@@ -100,9 +100,12 @@ public final class VertxRestDriver implements AutoCloseable {
         }
     }
 
-    /** Sends a request. The future fails if the exchange is unreachable or does not respond within 30 s. */
+    /**
+     * Sends a request with the time of this call, so that an order ages while it waits for a connection. The future
+     * fails if the exchange is unreachable or does not respond within 30 s.
+     */
     public CompletableFuture<RestResponse> send(final RestRequest request) {
-        final RequestOptions options = options(request).setTimeout(REQUEST_TIMEOUT_MS);
+        final RequestOptions options = options(request.stamped()).setTimeout(REQUEST_TIMEOUT_MS);
         final Future<RestResponse> response = connection == null
                 ? client.request(options).compose(open -> exchange(open, request))
                 : sendInOrder(options, request);

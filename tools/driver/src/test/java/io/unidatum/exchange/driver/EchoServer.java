@@ -55,6 +55,7 @@ final class EchoServer implements AutoCloseable {
                 .objectNode()
                 .put("request", request.method().name() + " " + request.uri() + " " + body)
                 .put("account", request.getHeader(RestRequest.TEST_ACCOUNT))
+                .put("time", request.getHeader("X-Client-Time"))
                 .put("version", request.version().name())
                 .put("connection", request.remoteAddress().port())
                 .toString();

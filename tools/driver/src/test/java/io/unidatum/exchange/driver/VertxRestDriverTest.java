@@ -43,6 +43,17 @@ class VertxRestDriverTest {
     }
 
     @Test
+    void shouldSendTheTimeOfTheCallWithAnOrder() {
+        try (VertxRestDriver rest = pooled()) {
+            final long beforeMs = System.currentTimeMillis();
+            final CompletableFuture<RestResponse> response = rest.send(RestRequest.of("POST", "/echo", "{}"));
+            final long afterMs = System.currentTimeMillis();
+
+            assertThat(response.join().body().path("time").asLong()).isBetween(beforeMs, afterMs);
+        }
+    }
+
+    @Test
     void shouldReportFailuresWithTheCallersException() {
         try (VertxRestDriver rest = pooled()) {
             assertThatThrownBy(() -> rest.get("/busy", 0))

@@ -22,6 +22,9 @@ final class Replayer {
     private static final int PRINTED = 20;
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /** A key is remembered for 25 s, and the last attempt is valid for another 10 s. */
+    private static final long IN_DOUBT_NS = TimeUnit.SECONDS.toNanos(14);
+
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Queue<Sent> inFlight = new ArrayDeque<>();
@@ -46,7 +49,11 @@ final class Replayer {
     private long progressDueNs;
     private long sendDueNs;
 
-    private record Sent(long row, ReplayStep step, CompletableFuture<RestResponse> response) {}
+    private record Sent(long row, ReplayStep step, CompletableFuture<RestResponse> response, long timeNs) {
+        Sent(final long row, final ReplayStep step, final CompletableFuture<RestResponse> response) {
+            this(row, step, response, System.nanoTime());
+        }
+    }
 
     Replayer(
             final ReplayOptions options,
@@ -190,9 +197,21 @@ final class Replayer {
         try {
             RestResponse response = sent.response().join();
             final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+            long attemptNs = sent.timeNs();
+            long doubtfulNs = 0;
+            boolean isInDoubt = false;
             while (response.isTransient() && System.nanoTime() - deadlineNs < 0) {
+                if (!isInDoubt && response.status() == RestResponse.IN_DOUBT) {
+                    isInDoubt = true;
+                    doubtfulNs = attemptNs;
+                }
                 // The retry reuses the idempotency key, so the request takes effect at most once.
                 LockSupport.parkNanos(Math.max(RETRY_NS, TimeUnit.SECONDS.toNanos(response.retryAfterSeconds())));
+                attemptNs = System.nanoTime();
+                if (isInDoubt && attemptNs - doubtfulNs > IN_DOUBT_NS) {
+                    throw new UserError("the exchange has not said whether it executed message " + sent.row()
+                            + ", and a retry could now execute it twice");
+                }
                 response = client.send(request(sent.step())).join();
             }
             return response;

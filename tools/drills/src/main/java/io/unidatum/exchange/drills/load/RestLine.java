@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 /** Sends concurrent REST requests over multiple connections, as test accounts in development mode. */
 final class RestLine implements Line {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    /** The retry window. Ids are remembered for 25 s of cluster time, which also passes while there is no leader. */
-    private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(16);
+    /** The retry window. A key is remembered for 25 s, and the last attempt is valid for another 10 s. */
+    private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(14);
     /** The request timeout, which exceeds the gateway's own response deadline of 8 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -86,7 +86,7 @@ final class RestLine implements Line {
                     case CANCEL -> RestRequest.of("DELETE", path, null);
                     default -> RestRequest.of("GET", path, null);
                 };
-        return anonymous.as(call.account()).withIdempotencyKey(call.key());
+        return anonymous.as(call.account()).withIdempotencyKey(call.key()).stamped();
     }
 
     private static String path(final RecordedRequest request) {
