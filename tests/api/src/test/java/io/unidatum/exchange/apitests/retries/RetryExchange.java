@@ -167,9 +167,9 @@ final class RetryExchange implements AutoCloseable {
         }
     }
 
-    /** Advances the cluster's clock by 30 s. */
+    /** Advances the cluster's clock by 56 s, after which it has forgotten every request of these tests. */
     void passRetryWindow() {
-        for (int step = 0; step < Duration.ofSeconds(30).dividedBy(CLOCK_STEP); step++) {
+        for (int step = 0; step < Duration.ofSeconds(56).dividedBy(CLOCK_STEP); step++) {
             exchange.cluster().advanceTime(CLOCK_STEP);
             gateways.forEach(RetryExchange::catchUp);
         }
