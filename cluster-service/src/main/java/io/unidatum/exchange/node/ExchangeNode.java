@@ -34,6 +34,7 @@ import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import io.unidatum.exchange.node.snapshot.SnapshotTracker;
 import io.unidatum.exchange.node.threads.NodeErrors;
 import io.unidatum.exchange.node.threads.NodeThreads;
+import io.unidatum.exchange.node.threads.SleepingRunner;
 import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
@@ -58,8 +59,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,8 +103,8 @@ public final class ExchangeNode implements AutoCloseable {
     private volatile RestoreMark restoreMark;
     private StatusServer statusServer;
     private Admission admission;
-    private AgentRunner housekeeping;
-    private AgentRunner positionFlush;
+    private SleepingRunner housekeeping;
+    private SleepingRunner positionFlush;
     private PeerWatch peerWatch;
 
     private ExchangeNode(final ExchangeNodeContext ctx) {
@@ -309,12 +308,8 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void startMember(final PositionFile positions) {
         if (ctx.fileSyncLevel > 0) {
-            positionFlush = new AgentRunner(
-                    new SleepingMillisIdleStrategy(PositionFlush.INTERVAL_MS),
-                    errors.of("position-flush"),
-                    null,
-                    new PositionFlush(positions));
-            AgentRunner.startOnThread(positionFlush);
+            positionFlush = SleepingRunner.start(
+                    PositionFlush.INTERVAL_MS, errors.of("position-flush"), new PositionFlush(positions));
         }
         final SnapshotTracker snapshots = new SnapshotTracker();
         final ConsensusModule.Context consensus = contexts.consensusModule(
@@ -350,17 +345,15 @@ public final class ExchangeNode implements AutoCloseable {
             }
         });
         container = ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads));
-        housekeeping = new AgentRunner(
-                new SleepingMillisIdleStrategy(housekeepingStepMs()),
+        housekeeping = SleepingRunner.start(
+                housekeepingStepMs(),
                 errors.of("housekeeping"),
-                null,
                 housekeepingWatchdog.watch(new Housekeeping(
                         ctx.localMember(),
                         ctx.housekeeping,
                         ctx.archiveSegmentLength,
                         health::facts,
                         health::onHousekeeping)));
-        AgentRunner.startOnThread(housekeeping);
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
     }
 

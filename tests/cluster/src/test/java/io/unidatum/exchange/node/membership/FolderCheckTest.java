@@ -14,7 +14,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,9 +33,7 @@ class FolderCheckTest {
 
     @BeforeEach
     void runANode() {
-        // A node that stops waits for up to a fifth of this interval.
-        cluster =
-                ExchangeTestCluster.launch(1, ctx -> ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100));
+        cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(1);
         cluster.takeSnapshot();
         cluster.stop(0);
