@@ -172,6 +172,15 @@
                   </mapper>
                 </data>
                 <data>
+                  <src>${project.basedir}/../production/exchange-clock.service</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/lib/systemd/system</prefix>
+                    <filemode>644</filemode>
+                  </mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/../production/exchange@.service</src>
                   <type>file</type>
                   <mapper>
