@@ -64,6 +64,8 @@
         <field name="haltDurationNs" id="13" type="int64" sinceVersion="1"/>
         <field name="auctionDurationNs" id="14" type="int64" sinceVersion="1"/>
         <field name="collar" id="15" type="int32" sinceVersion="1"/>
+        <field name="ownStatus" id="16" type="InstrumentStatus" sinceVersion="9"
+               description="The status that applies once the instrument accepts orders again. Until then, status is CANCEL_ONLY"/>
     </sbe:message>
     <sbe:message name="PrincipalState" id="5">
         <field name="publicKey" id="1" type="hash256"/>
@@ -319,7 +321,8 @@
         <field name="cancelReason" id="13" type="uint8"/>
     </sbe:message>
     <sbe:message name="PurgeState" id="36" sinceVersion="8" description="An instrument whose orders are being cancelled in
-        slices: those that have expired, and all on the covered sides. It accepts no orders meanwhile">
+        slices: those that have expired, and all on the covered sides. It accepts no orders meanwhile if a side is covered,
+        and in encoding version 11">
         <field name="instrumentId" id="1" type="uint32"/>
         <field name="coversBuys" id="2" type="BooleanType" description="An operator's mass cancel covers its buy orders"/>
         <field name="coversSells" id="3" type="BooleanType"/>

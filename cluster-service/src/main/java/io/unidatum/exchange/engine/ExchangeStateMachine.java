@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.command.SenderCheck;
 import io.unidatum.exchange.engine.dispatch.AccessPolicy;
 import io.unidatum.exchange.engine.dispatch.BalancesPageWriter;
 import io.unidatum.exchange.engine.dispatch.BatchReader;
+import io.unidatum.exchange.engine.dispatch.CommandClearance;
 import io.unidatum.exchange.engine.dispatch.CommandExecutor;
 import io.unidatum.exchange.engine.dispatch.CommandRouter;
 import io.unidatum.exchange.engine.dispatch.DueWork;
@@ -74,6 +75,7 @@ public final class ExchangeStateMachine {
     private final JournalFramer framer;
     private final CommandRouter router;
     private final AccessPolicy access;
+    private final CommandClearance clearance;
     private final CommandExecutor executor;
     private final GroupExecutor groups;
     private final Lookahead lookahead;
@@ -105,6 +107,7 @@ public final class ExchangeStateMachine {
     public ExchangeStateMachine(
             final JournalSink journal, final long hashKey, final SenderCheck senders, final int maxRememberedRequests) {
         state = new ExchangeState(maxRememberedRequests, hashKey);
+        state.onProgress = () -> journal.onProgress(state.time);
         framer = new JournalFramer(journal);
         final OriginWriter origin = new OriginWriter(command);
         final OrderEvents orderEvents = new OrderEvents(framer, origin);
@@ -120,7 +123,9 @@ public final class ExchangeStateMachine {
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
         access = new AccessPolicy(state, router, senders);
-        executor = new CommandExecutor(state, framer, router, access, cascade, new SpendingEvents(framer, origin));
+        clearance = new CommandClearance(state, framer, origin, router.dueWork(), execution);
+        executor = new CommandExecutor(
+                state, framer, router, access, clearance, cascade, new SpendingEvents(framer, origin));
         lookahead = new Lookahead(state);
         groups = new GroupExecutor(
                 state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
@@ -193,7 +198,14 @@ public final class ExchangeStateMachine {
             return processTestOrder();
         }
         executor.execute(command, outcome);
-        return responses.writeOutcome(command, outcome);
+        final int responseLength = responses.writeOutcome(command, outcome);
+        if (state.publishesRefusalOfOrders() && CommandRouter.mayChangeRefusals(command)) {
+            // These events are not the command's, because clients count the events of a mass cancel.
+            beginScheduled(now);
+            router.market().publishAll();
+            endScheduled();
+        }
+        return responseLength;
     }
 
     /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
@@ -228,6 +240,7 @@ public final class ExchangeStateMachine {
         }
         RejectReason reason = access.check(command);
         if (reason == RejectReason.NONE) {
+            clearance.before(command);
             reason = router.handle(command, outcome);
         }
         return reason == RejectReason.NONE
@@ -259,7 +272,7 @@ public final class ExchangeStateMachine {
 
     /**
      * Runs the scheduled actions that are due, such as order expiry, timers and the end of halts. {@link #onCommand}
-     * does the same before each command. Then cancels one slice of the purges in progress. Never throws.
+     * does the same before each command. Also cancels one slice of each backlog. Never throws.
      *
      * <p>Only the timer cancels slices, and the host sets it again only after one has been executed. Slices therefore
      * cannot pile up in the log ahead of other commands, however slow the machine is.
@@ -267,7 +280,7 @@ public final class ExchangeStateMachine {
      * @param timestampNs the cluster time, clamped so that time never moves backwards.
      */
     public void onTimer(final long timestampNs) {
-        final long now = advance(timestampNs);
+        final long now = advance(timestampNs, Long.MIN_VALUE);
         if (!state.purges.isEmpty()) {
             beginScheduled(now);
             router.bulkCancellation().cancelSlice();
@@ -544,12 +557,18 @@ public final class ExchangeStateMachine {
 
     /** Advances the clock and returns the new time. Due actions are run and written in their own frames. */
     private long advance(final long timestampNs) {
+        return advance(timestampNs, state.time);
+    }
+
+    /** As {@link #advance(long)}, but leaves those customers' timers to a slice that were due at the given time. */
+    private long advance(final long timestampNs, final long backlogUntil) {
         final long now = Math.max(state.time, timestampNs);
         state.time = now;
         state.requests.expire(now);
+        state.overdue.refresh();
         if (state.deadlines.next() <= now) {
             beginScheduled(now);
-            dueWork.apply(now);
+            dueWork.apply(now, backlogUntil);
             endScheduled();
         }
         return now;

@@ -27,13 +27,16 @@ public final class EngineLimits {
     public static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 
     /**
-     * The most orders that a mass expiry or an operator's mass cancel for all accounts cancels in one step. A purge
-     * makes its market refuse orders, so it is reserved for sets that would cause a noticeable pause.
+     * The most orders that an operator's mass cancel for all accounts cancels in one step, or a mass expiry in encoding
+     * version 11. Their purge closes its market, so it is reserved for sets that would cause a noticeable pause.
      */
     public static final int PURGE_THRESHOLD = 20_000;
 
-    /** The number of orders that purges cancel at a time. */
+    /** The number of orders that purges, or the due actions of one kind, cancel at a time. */
     public static final int SLICE_SIZE = 2_000;
+
+    /** The most open orders with which an account loses all its overdue ones before each of its commands. */
+    public static final int OVERDUE_SEARCH_LIMIT = 200;
 
     /** The time by which a timed halt or auction is extended if it would end during a purge: 1 s. */
     public static final long STATUS_EXTENSION_NS = 1_000_000_000L;

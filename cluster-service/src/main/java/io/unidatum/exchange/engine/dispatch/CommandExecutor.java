@@ -22,6 +22,7 @@ public final class CommandExecutor {
     private final CommandRouter router;
     private final AccessPolicy access;
     private final RequestAdmission admission;
+    private final CommandClearance clearance;
     private final TriggerCascade cascade;
     private final SpendingEvents spendingEvents;
 
@@ -30,6 +31,7 @@ public final class CommandExecutor {
             final JournalFramer framer,
             final CommandRouter router,
             final AccessPolicy access,
+            final CommandClearance clearance,
             final TriggerCascade cascade,
             final SpendingEvents spendingEvents) {
         this.state = state;
@@ -37,6 +39,7 @@ public final class CommandExecutor {
         this.router = router;
         this.access = access;
         this.admission = new RequestAdmission(state);
+        this.clearance = clearance;
         this.cascade = cascade;
         this.spendingEvents = spendingEvents;
     }
@@ -74,7 +77,10 @@ public final class CommandExecutor {
         final RejectReason refusal = check(command);
         if (refusal != RejectReason.NONE) {
             outcome.reject(refusal);
-        } else if (command.identity() == CommandIdentity.REQUEST_ID) {
+            return;
+        }
+        clearance.before(command);
+        if (command.identity() == CommandIdentity.REQUEST_ID) {
             runOnce(command, outcome);
         } else {
             run(command, outcome);

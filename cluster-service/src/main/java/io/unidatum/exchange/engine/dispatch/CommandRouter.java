@@ -136,6 +136,7 @@ public final class CommandRouter {
     private final DisconnectWatch connectionWatch;
     private final SetDeadManTimerHandler deadManTimer;
     private final DueWork dueWork;
+    private final MarketStatus market;
     private final BulkCancellation bulkCancellation;
 
     public CommandRouter(
@@ -160,18 +161,18 @@ public final class CommandRouter {
         final OrderFactory orders = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
-        bulkCancellation = new BulkCancellation(state, execution, cancellation);
-        final MassCancelHandler massCancel = new MassCancelHandler(state, cancellation, bulkCancellation);
+
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
-        final MarketStatus market = new MarketStatus(
+        market = new MarketStatus(
                 state, markets, new CallAuction(markets, settlement, state, execution.entrants()), execution);
         execution.market(market);
+        bulkCancellation = new BulkCancellation(state, execution, cancellation, market);
+        final MassCancelHandler massCancel = new MassCancelHandler(state, cancellation, bulkCancellation);
         genesis = new GenesisHandler(state, admin, accounts);
         connectionWatch = new DisconnectWatch(state, protection, cancellation);
         deadManTimer = new SetDeadManTimerHandler(state, protection, cancellation);
         dueWork = new DueWork(
-                state.deadlines,
-                state.barrier,
+                state,
                 (expiries, now) -> bulkCancellation.expire(expiries.first()),
                 deadManTimer::onDue,
                 connectionWatch::onDue,
@@ -321,6 +322,22 @@ public final class CommandRouter {
     public void prolong(final long gapNs) {
         deadManTimer.prolong(gapNs);
         connectionWatch.prolong(gapNs);
+    }
+
+    public MarketStatus market() {
+        return market;
+    }
+
+    /** Whether an executed command can have made markets begin or cease to refuse orders, without a new status. */
+    public static boolean mayChangeRefusals(final Command command) {
+        return switch (command.templateId()) {
+            case MassCancelDecoder.TEMPLATE_ID,
+                    CreateInstrumentDecoder.TEMPLATE_ID,
+                    SetEncodingVersionDecoder.TEMPLATE_ID,
+                    SetRetentionDecoder.TEMPLATE_ID -> command.role() == Role.OPERATOR;
+            case ReportJournalSpaceDecoder.TEMPLATE_ID -> command.role() == Role.NODE;
+            default -> false;
+        };
     }
 
     public DueWork dueWork() {

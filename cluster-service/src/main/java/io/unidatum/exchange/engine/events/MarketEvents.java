@@ -36,7 +36,7 @@ public final class MarketEvents {
                 .wrapAndApplyHeader(framer.buffer(), offset, header)
                 .instrumentSequence(instrument.nextSequence())
                 .instrumentId(instrument.id)
-                .status(instrument.status);
+                .status(instrument.publishedStatus);
         if (until != Deadlines.NEVER) {
             statusChanged.until(until);
         }

@@ -6,10 +6,15 @@ import io.unidatum.exchange.sbe.common.OriginEncoder;
 
 /** Writes an event's origin, which identifies the command that caused it. */
 public final class OriginWriter {
-    private final Command command;
+    private Command command;
 
     public OriginWriter(final Command command) {
         this.command = command;
+    }
+
+    /** Attributes the following events to another command. */
+    public void command(final Command cause) {
+        command = cause;
     }
 
     /** Writes an all-zero origin, for an event initiated by the exchange itself. */

@@ -29,7 +29,7 @@ public final class AuctionEntrants {
         this.execution = execution;
     }
 
-    /** Puts the remaining triggered orders into a book that is about to be uncrossed. */
+    /** Puts the remaining triggered orders into a book that is about to be uncrossed, and takes overdue orders out. */
     void enter(final Instrument instrument) {
         ids.clear();
         if (!state.admitsTriggeredOrdersToAuctions()) {
@@ -39,6 +39,10 @@ public final class AuctionEntrants {
         instrument.triggers.collectTriggered(ids);
         for (int i = 0; i < ids.size(); i++) {
             admit(ids.getLong(i), unused);
+        }
+        if (state.tradesAroundOverdueOrders()) {
+            execution.overdueRemoval().clearCrossing(instrument);
+            execution.exits().catchUp(unused);
         }
     }
 

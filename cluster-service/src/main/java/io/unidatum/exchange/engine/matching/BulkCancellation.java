@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.matching;
 
+import io.unidatum.exchange.engine.base.Progress;
 import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Expiries;
@@ -18,6 +19,7 @@ public final class BulkCancellation {
     private final Purges purges;
     private final OrderExecution execution;
     private final MassCancellation cancellation;
+    private final MarketStatus market;
 
     /** The run of scheduled actions in which orders last expired, and how many did. */
     private long expiryRun;
@@ -25,11 +27,15 @@ public final class BulkCancellation {
     private int expiredInRun;
 
     public BulkCancellation(
-            final ExchangeState state, final OrderExecution execution, final MassCancellation cancellation) {
+            final ExchangeState state,
+            final OrderExecution execution,
+            final MassCancellation cancellation,
+            final MarketStatus market) {
         this.state = state;
         this.purges = state.purges;
         this.execution = execution;
         this.cancellation = cancellation;
+        this.market = market;
     }
 
     /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
@@ -38,8 +44,10 @@ public final class BulkCancellation {
             expiryRun = state.commandNumber;
             expiredInRun = 0;
         }
-        if (needsPurge(++expiredInRun)) {
-            purges.begin(order.instrument);
+        final boolean keepsTrading = state.tradesAroundOverdueOrders();
+        expiredInRun++;
+        if (keepsTrading ? expiredInRun > purges.sliceSize : needsPurge(expiredInRun)) {
+            purges.begin(order.instrument, !keepsTrading);
         } else {
             execution.cancel(order, CancelReason.EXPIRED, null);
         }
@@ -52,15 +60,18 @@ public final class BulkCancellation {
      * @return the number of orders that are left to purges.
      */
     public int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
-        final SelectedOrderIds selection = new SelectedOrderIds(
-                state, order -> (instrument == null || order.instrument == instrument) && sides.contains(order));
+        final Progress progress = new Progress(state.onProgress);
+        final SelectedOrderIds selection = new SelectedOrderIds(state, order -> {
+            progress.step();
+            return (instrument == null || order.instrument == instrument) && sides.contains(order);
+        });
         if (!needsPurge(selection.size())) {
             cancellation.cancel(selection.sortedIds(), CancelReason.OPERATOR);
             return 0;
         }
         for (final Instrument each : state.instruments.sorted()) {
             if (selection.hasOrdersIn(each)) {
-                cover(purges.begin(each), sides, selection);
+                cover(purges.begin(each, true), sides, selection);
             }
         }
         return selection.size();
@@ -73,6 +84,7 @@ public final class BulkCancellation {
             final Purge purge = purges.first();
             if (!cancelNext(purge)) {
                 purges.endFirst();
+                market.publish(purge.instrument);
                 execution.cascade().resume(purge.instrument);
             } else if (++cancelled == purges.sliceSize) {
                 purges.endTurn();

@@ -62,6 +62,10 @@ public final class DisconnectWatch {
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
             final WatchedConnection connection = (WatchedConnection) timed;
+            if (connection.deadline <= state.time - gapNs) {
+                // The grace period ended before the gap, so the connection's orders are already overdue.
+                continue;
+            }
             state.barrier.preserve(connection.account);
             connection.deadline = Money.addSaturating(connection.deadline, gapNs);
             state.deadlines.connections.set(connection, connection.deadline);

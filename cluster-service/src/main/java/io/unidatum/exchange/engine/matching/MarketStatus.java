@@ -9,12 +9,19 @@ import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/** Changes an instrument's status on an operator's command, on a collar breach, or when a timed status expires. */
+/**
+ * Changes an instrument's status on an operator's command, on a collar breach, or when a timed status expires.
+ *
+ * <p>While a purge or a lack of disk space makes an instrument refuse orders, it is published as cancel-only, which all
+ * clients know. Its own status is kept, and may change meanwhile.
+ */
 public final class MarketStatus {
     private static final FixedText BY_COLLAR = FixedText.of("price collar");
     private static final FixedText HALT_IS_OVER = FixedText.of("halt is over");
     private static final FixedText AUCTION_IS_OVER = FixedText.of("auction is over");
     private static final FixedText IS_PURGING = FixedText.of("orders are being cancelled");
+    private static final FixedText IS_SUSPENDED = FixedText.of("order entry is suspended");
+    private static final FixedText ACCEPTS_ORDERS = FixedText.of("orders are accepted again");
 
     private final ExchangeState state;
     private final MarketEvents events;
@@ -44,6 +51,25 @@ public final class MarketStatus {
         change(instrument, status, durationNs, reason, true);
     }
 
+    /** Publishes the status of each instrument that has begun or ceased to refuse orders. */
+    public void publishAll() {
+        state.instruments.sorted().forEach(this::publish);
+    }
+
+    void publish(final Instrument instrument) {
+        final InstrumentStatus status = statusToPublish(instrument);
+        if (status == instrument.publishedStatus) {
+            return;
+        }
+        instrument.publishedStatus = status;
+        final FixedText refusal = instrument.isClosedByPurge() ? IS_PURGING : IS_SUSPENDED;
+        events.statusChanged(
+                instrument,
+                state.deadlines.instruments.time(instrument),
+                status == instrument.status ? ACCEPTS_ORDERS : refusal,
+                false);
+    }
+
     /** Halts an instrument in which an order would have traded beyond the collar. */
     void haltByCollar(final Instrument instrument) {
         change(instrument, InstrumentStatus.HALTED, instrument.haltDurationNs, BY_COLLAR, false);
@@ -51,7 +77,7 @@ public final class MarketStatus {
 
     /** Ends an expired status. A halt is followed by an auction if one is needed, and then by continuous trading. */
     public void onDue(final Instrument instrument) {
-        if (instrument.isPurging()) {
+        if (instrument.isClosedByPurge()) {
             // Reopening could uncross the book, and so trade the orders that are still to be cancelled.
             change(instrument, instrument.status, EngineLimits.STATUS_EXTENSION_NS, IS_PURGING, false);
             return;
@@ -87,6 +113,7 @@ public final class MarketStatus {
         }
         final long until = durationNs == 0 ? Deadlines.NEVER : state.time + durationNs;
         instrument.status(status);
+        instrument.publishedStatus = statusToPublish(instrument);
         if (durationNs == 0) {
             state.deadlines.instruments.remove(instrument);
         } else {
@@ -99,6 +126,13 @@ public final class MarketStatus {
         if (trades(status) || status == InstrumentStatus.AUCTION && state.showsTriggeredOrdersInAuctions()) {
             resumption.onResumed(instrument);
         }
+    }
+
+    private InstrumentStatus statusToPublish(final Instrument instrument) {
+        final boolean refusesOrders = instrument.isClosedByPurge() || state.retention.isOrderEntrySuspended();
+        return refusesOrders && instrument.status != InstrumentStatus.HALTED && state.publishesRefusalOfOrders()
+                ? InstrumentStatus.CANCEL_ONLY
+                : instrument.status;
     }
 
     /** Whether orders are matched in a status. */

@@ -28,6 +28,7 @@ public final class OrderExecution implements MarketResumption {
     private final StopLosses stopLosses;
     private final MakerProtections protections;
     private final AuctionEntrants entrants;
+    private final OverdueRemoval overdueRemoval;
     private MarketStatus market;
     /** The lots that self-trade prevention last removed from the order being executed. */
     private long decrementedLots;
@@ -44,6 +45,7 @@ public final class OrderExecution implements MarketResumption {
         protections = new MakerProtections(state, firmEvents, new MassCancellation(state, this));
         stopLosses = new StopLosses(state, events, exits);
         entrants = new AuctionEntrants(state, this);
+        overdueRemoval = new OverdueRemoval(state, this);
         cascade = new TriggerCascade(state, events, specialEvents, this, exits);
     }
 
@@ -61,6 +63,10 @@ public final class OrderExecution implements MarketResumption {
 
     public AuctionEntrants entrants() {
         return entrants;
+    }
+
+    public OverdueRemoval overdueRemoval() {
+        return overdueRemoval;
     }
 
     public Exits exits() {
@@ -119,6 +125,9 @@ public final class OrderExecution implements MarketResumption {
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
     public void execute(final EngineOrder order, final Outcome outcome) {
         final Instrument instrument = order.instrument;
+        if (state.overdue.mayExist()) {
+            overdueRemoval.clearWayOf(order);
+        }
         if (!order.special || passesPreMatchChecks(order, outcome)) {
             place(order, outcome);
         }

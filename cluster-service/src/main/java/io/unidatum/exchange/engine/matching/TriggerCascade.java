@@ -99,7 +99,7 @@ public final class TriggerCascade {
             final Instrument instrument = first;
             if (instrument.status == InstrumentStatus.AUCTION
                     && state.showsTriggeredOrdersInAuctions()
-                    && !instrument.isPurging()) {
+                    && !instrument.isClosedByPurge()) {
                 execution.entrants().show(instrument, outcome);
             }
             EngineOrder order = instrument.triggers.next(instrument.book);
@@ -117,6 +117,9 @@ public final class TriggerCascade {
 
     /** Executes an elected order from the queue, or an order that was on standby. */
     void fire(final EngineOrder order, final Outcome outcome) {
+        if (state.overdue.mayExist() && execution.overdueRemoval().remove(order)) {
+            return;
+        }
         state.barrier.preserve(order);
         if (!order.isConditional() && order.isMarket() && state.remeasuresBandOfMarketExits()) {
             measureBand(order);
@@ -139,7 +142,7 @@ public final class TriggerCascade {
      */
     private boolean mayRun(final Instrument instrument) {
         return state.holdsTriggeredOrdersUntilOpen()
-                ? instrument.status == InstrumentStatus.OPEN && !instrument.isPurging()
+                ? instrument.status == InstrumentStatus.OPEN && !instrument.isClosedByPurge()
                 : OrderRules.acceptsTriggeredOrders(instrument);
     }
 
@@ -159,6 +162,11 @@ public final class TriggerCascade {
 
     /** Recomputes the protection price of an activated market exit from the current order book. */
     private void measureBand(final EngineOrder order) {
+        if (state.overdue.mayExist()) {
+            execution
+                    .overdueRemoval()
+                    .clearTop(order.instrument, order.account, order.side(), OverdueRemoval.anyPrice(order.side()));
+        }
         final PriceLevel best = order.instrument.book.best(order.side().opposite());
         final long oldTicks = order.price();
         final long ticks = best == null ? oldTicks : protectionFrom(order, best.price());

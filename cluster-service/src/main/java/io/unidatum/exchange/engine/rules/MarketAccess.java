@@ -40,7 +40,7 @@ public final class MarketAccess {
 
     private static RejectReason check(
             final Instrument instrument, final boolean waits, final boolean mayRest, final boolean takes) {
-        if (instrument.isPurging()) {
+        if (instrument.isClosedByPurge()) {
             return RejectReason.OVERLOADED;
         }
         return switch (instrument.status) {

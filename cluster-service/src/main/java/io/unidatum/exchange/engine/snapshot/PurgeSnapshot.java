@@ -29,7 +29,9 @@ final class PurgeSnapshot {
     static void read(final PurgeStateDecoder decoder, final ExchangeState state) {
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         SnapshotReader.check(instrument != null, "a purge has an unknown instrument");
-        final Purge purge = state.purges.begin(instrument);
+        final boolean coversAnySide =
+                decoder.coversBuys() == BooleanType.TRUE || decoder.coversSells() == BooleanType.TRUE;
+        final Purge purge = state.purges.begin(instrument, coversAnySide || !state.tradesAroundOverdueOrders());
         if (decoder.coversBuys() == BooleanType.TRUE) {
             purge.cover(true, new IdHeap());
         }
@@ -51,7 +53,7 @@ final class PurgeSnapshot {
     }
 
     private static boolean isCovered(final EngineOrder order) {
-        return order.instrument.isPurging() && order.instrument.purge().covers(order.isBuy());
+        return order.instrument.isClosedByPurge() && order.instrument.purge().covers(order.isBuy());
     }
 
     private static void refill(final Purge purge, final boolean isBuy, final SelectedOrderIds selection) {

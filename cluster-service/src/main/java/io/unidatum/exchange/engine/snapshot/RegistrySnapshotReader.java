@@ -98,18 +98,26 @@ final class RegistrySnapshotReader {
                         instrument.maxOrderQuantity(),
                         instrument.protectionBand()),
                 settlement);
-        final InstrumentStatus status = instrument.status();
-        SnapshotReader.check(
-                status != InstrumentStatus.SBE_UNKNOWN && status != InstrumentStatus.NULL_VAL,
-                "an instrument's status is unknown");
-        restored.status(status);
+        restored.publishedStatus = known(instrument.status());
+        restored.status(
+                blockLength >= InstrumentStateDecoder.BLOCK_LENGTH
+                        ? known(instrument.ownStatus())
+                        : restored.publishedStatus);
         if (version > 0) {
             SnapshotReader.check(
-                    blockLength >= InstrumentStateDecoder.BLOCK_LENGTH, "an instrument's message is cut short");
+                    blockLength >= InstrumentStateDecoder.ownStatusEncodingOffset(),
+                    "an instrument's message is cut short");
             readRules(restored);
         }
         restored.sequence = instrument.instrumentSequence();
         restored.lastPrice = instrument.lastPrice();
+    }
+
+    private static InstrumentStatus known(final InstrumentStatus status) {
+        SnapshotReader.check(
+                status != InstrumentStatus.SBE_UNKNOWN && status != InstrumentStatus.NULL_VAL,
+                "an instrument's status is unknown");
+        return status;
     }
 
     private void readRules(final Instrument restored) {

@@ -60,7 +60,8 @@ final class RegistrySnapshotWriter {
                 .lotSize(value.lotSize)
                 .maxOrderQuantity(value.maxOrderQuantity)
                 .protectionBand(value.protectionBand)
-                .status(value.status)
+                .status(value.publishedStatus)
+                .ownStatus(value.status)
                 .instrumentSequence(value.sequence)
                 .lastPrice(value.lastPrice)
                 .statusUntil(until == Deadlines.NEVER ? 0 : until)
@@ -73,7 +74,11 @@ final class RegistrySnapshotWriter {
                         value.symbol,
                         0,
                         value.symbol.capacity());
-        output.emit(InstrumentStateEncoder.statusUntilEncodingOffset(), InstrumentStateEncoder.BLOCK_LENGTH);
+        output.emit(
+                InstrumentStateEncoder.statusUntilEncodingOffset(),
+                output.version() >= SnapshotWriter.WITH_DEADLINES
+                        ? InstrumentStateEncoder.BLOCK_LENGTH
+                        : InstrumentStateEncoder.ownStatusEncodingOffset());
     }
 
     void principal(final Principals.Grant value) {

@@ -48,7 +48,7 @@ public final class Deadlines {
     /** Schedules an instrument's first expiry. There is none during a purge, whose slices expire the orders instead. */
     void scheduleExpiries(final Instrument instrument) {
         final Expiries own = instrument.expiries;
-        if (own.first() == null || instrument.isPurging()) {
+        if (own.first() == null || instrument.purge() != null) {
             expiries.remove(own);
         } else {
             expiries.set(own, own.orders.firstTime());

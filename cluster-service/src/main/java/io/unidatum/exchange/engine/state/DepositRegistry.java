@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.HashIndex;
 import io.unidatum.exchange.engine.base.Hashing;
+import io.unidatum.exchange.engine.base.Progress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,14 +30,21 @@ public final class DepositRegistry {
     public record Image(List<long[]> chunks, int first, int size) {
         /** Copies of the records, oldest first. */
         public Stream<long[]> inOrder() {
-            return IntStream.range(first, first + size)
-                    .mapToObj(place ->
-                            Arrays.copyOfRange(chunks.get(place / CHUNK_RECORDS), start(place), start(place) + WORDS));
+            return IntStream.range(first, first + size).mapToObj(this::copy);
         }
 
         /** Copies of the records, in the unsigned lexicographic order of their ids. */
         public Stream<long[]> byId() {
-            return inOrder().sorted(Arrays::compareUnsigned);
+            return Arrays.stream(DepositIdSort.places(this, new Progress(() -> {})))
+                    .mapToObj(this::copy);
+        }
+
+        long word(final int place, final int index) {
+            return chunks.get(place / CHUNK_RECORDS)[start(place) + index];
+        }
+
+        private long[] copy(final int place) {
+            return Arrays.copyOfRange(chunks.get(place / CHUNK_RECORDS), start(place), start(place) + WORDS);
         }
     }
 
@@ -106,12 +114,15 @@ public final class DepositRegistry {
      * Sorts the records by id and assigns the same sequence to all of them. Snapshots before encoding version 10 store
      * neither the order nor the sequences of the records, so these can differ between nodes until this is called.
      */
-    public void resequence(final long sequence) {
+    public void resequence(final long sequence, final Progress progress) {
         final Image before = image();
         chunks.clear();
         index = new HashIndex();
         first = 0;
-        before.byId().forEachOrdered(id -> add(id[0], id[1], id[2], id[3], sequence));
+        for (final int place : DepositIdSort.places(before, progress)) {
+            add(before.word(place, 0), before.word(place, 1), before.word(place, 2), before.word(place, 3), sequence);
+            progress.step();
+        }
     }
 
     public Image image() {

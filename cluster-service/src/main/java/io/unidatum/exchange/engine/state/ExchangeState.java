@@ -27,11 +27,15 @@ public final class ExchangeState extends VersionGates {
     public final OpenOrders openOrders;
     public final Deadlines deadlines = new Deadlines();
     public final Purges purges = new Purges(deadlines);
+    public final OverdueOrders overdue = new OverdueOrders(this);
     public final JournalRetention retention = new JournalRetention();
     public final CapacityRules capacity = new CapacityRules(this);
     public final FixedText clusterName = new FixedText();
     public final KeyedHash hashing;
     public final RequestStore requests;
+
+    /** Tells the host that a long command advances; see {@code Progress}. Not part of the replicated state. */
+    public Runnable onProgress = () -> {};
 
     public boolean initialised;
     public long time;

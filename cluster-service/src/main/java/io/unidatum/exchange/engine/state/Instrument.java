@@ -8,6 +8,7 @@ import io.unidatum.exchange.book.MatchingBook;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Divisor;
 import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.base.Progress;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.function.Consumer;
@@ -52,7 +53,9 @@ public final class Instrument implements Timed {
     public long auctionDurationNs;
 
     public InstrumentStatus status = InstrumentStatus.OPEN;
-    /** Whether the instrument is not OPEN, has a price collar or is being purged. If not, orders skip those checks. */
+    /** The status that the journal's readers were last told; see {@code MarketStatus}. */
+    public InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
+    /** Whether the instrument is not OPEN, has a price collar or is closed. If not, orders skip those checks. */
     public boolean isRestricted;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
@@ -72,6 +75,7 @@ public final class Instrument implements Timed {
     public Instrument nextInCascade;
 
     private Purge purge;
+    private boolean isClosedByPurge;
     private long restoredOrders;
     private int heapIndex = NOT_TIMED;
 
@@ -116,9 +120,9 @@ public final class Instrument implements Timed {
         updateRestriction();
     }
 
-    /** Whether a {@link Purge} is in progress, during which the instrument accepts no orders and does not trade. */
-    public boolean isPurging() {
-        return purge != null;
+    /** Whether a {@link Purge} is in progress during which the instrument accepts no orders and does not trade. */
+    public boolean isClosedByPurge() {
+        return isClosedByPurge;
     }
 
     /** The purge in progress, or null. */
@@ -127,8 +131,9 @@ public final class Instrument implements Timed {
     }
 
     /** Called only by {@link Purges}. */
-    void purge(final Purge newPurge) {
+    void purge(final Purge newPurge, final boolean closes) {
         purge = newPurge;
+        isClosedByPurge = closes;
         updateRestriction();
     }
 
@@ -184,9 +189,12 @@ public final class Instrument implements Timed {
      * Numbers the resting orders from 1, as a reader of an older snapshot does. Until public ids become replicated
      * state, they depend on the snapshot from which a node has started.
      */
-    public void assignPublicIds(final SnapshotBarrier barrier) {
+    public void assignPublicIds(final SnapshotBarrier barrier, final Progress progress) {
         restoredOrders = 0;
-        forEachResting(order -> barrier.preserve(order).priority = ++restoredOrders);
+        forEachResting(order -> {
+            barrier.preserve(order).priority = ++restoredOrders;
+            progress.step();
+        });
     }
 
     /** Records a trade price, given in ticks. */
@@ -243,6 +251,6 @@ public final class Instrument implements Timed {
     }
 
     private void updateRestriction() {
-        isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isPurging();
+        isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isClosedByPurge;
     }
 }

@@ -4,8 +4,9 @@ import io.unidatum.exchange.engine.base.IdHeap;
 
 /**
  * The unfinished removal of an instrument's orders: those that have expired, and those on the sides that an operator's
- * mass cancel covers. The instrument accepts no orders and does not trade meanwhile. Every open order on a covered side
- * is therefore still to be cancelled, and the sides are all that a snapshot needs.
+ * mass cancel covers. While a side is covered, the instrument accepts no orders and does not trade. Every open order on
+ * that side is therefore still to be cancelled, and the sides are all that a snapshot needs. Expired orders close the
+ * instrument only in encoding version 11; later, it trades around them as {@link OverdueOrders}.
  */
 public final class Purge {
     public final Instrument instrument;
@@ -21,6 +22,10 @@ public final class Purge {
 
     public boolean covers(final boolean isBuy) {
         return (isBuy ? buys : sells) != null;
+    }
+
+    public boolean coversAnySide() {
+        return buys != null || sells != null;
     }
 
     /** Covers a side, given the ids of all its open orders. */

@@ -32,12 +32,23 @@ public final class Purges {
         queue.forEach(consumer);
     }
 
-    /** Returns an instrument's purge, which begins at the back of the queue unless it is already in progress. */
-    public Purge begin(final Instrument instrument) {
-        if (!instrument.isPurging()) {
-            instrument.purge(new Purge(instrument));
+    /** Whether any market is closed by its purge. */
+    public boolean closeAnyMarket() {
+        return queue.stream().anyMatch(purge -> purge.instrument.isClosedByPurge());
+    }
+
+    /**
+     * Returns an instrument's purge, which begins at the back of the queue unless it is already in progress.
+     *
+     * @param closesMarket whether the instrument refuses orders from now until the purge ends.
+     */
+    public Purge begin(final Instrument instrument, final boolean closesMarket) {
+        if (instrument.purge() == null) {
+            instrument.purge(new Purge(instrument), closesMarket);
             queue.add(instrument.purge());
             deadlines.scheduleExpiries(instrument);
+        } else {
+            instrument.purge(instrument.purge(), closesMarket);
         }
         return instrument.purge();
     }
@@ -49,7 +60,7 @@ public final class Purges {
 
     public void endFirst() {
         final Instrument instrument = queue.remove().instrument;
-        instrument.purge(null);
+        instrument.purge(null, false);
         deadlines.scheduleExpiries(instrument);
     }
 }

@@ -280,4 +280,14 @@ public abstract class VersionGates {
     public final boolean hasDeadlines() {
         return encodingVersion >= EncodingVersions.DEADLINES;
     }
+
+    /** Whether a market keeps trading while a backlog of expiries, dead-man timers or grace periods is worked off. */
+    public final boolean tradesAroundOverdueOrders() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
+    /** Whether a market that refuses all new orders is published as cancel-only. */
+    public final boolean publishesRefusalOfOrders() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
 }

@@ -11,7 +11,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Passes frames to the journal, and reports progress while one log entry writes very many of them. Cancelling,
  * expiring or matching millions of orders is atomic and takes seconds, in which the service would otherwise look dead.
- * Only a written frame counts as progress, so a stalled disk is not concealed. Confined to the service's thread.
+ * Only a written frame, or work that the state machine reports, counts as progress, so a stalled disk is not concealed.
+ * Confined to the service's thread.
  */
 final class ProgressReporter implements JournalSink {
     /**
@@ -27,6 +28,7 @@ final class ProgressReporter implements JournalSink {
     private final NanoClock clock;
     private final LongConsumer onProgress;
     private long frames;
+    private boolean isLarge;
     private long largeSinceNs;
     private long nextReportNs;
 
@@ -54,23 +56,26 @@ final class ProgressReporter implements JournalSink {
                     offset + MessageHeaderDecoder.ENCODED_LENGTH,
                     JournalFrameDecoder.BLOCK_LENGTH,
                     JournalFrameDecoder.SCHEMA_VERSION);
-            reportIfDue();
+            onProgress(frame.time());
         }
     }
 
     /** Called after each log entry. The commands of a group count together, because nothing else runs between them. */
     void onEntryEnd() {
         frames = 0;
+        isLarge = false;
     }
 
-    private void reportIfDue() {
+    @Override
+    public void onProgress(final long timeNs) {
         final long nowNs = clock.nanoTime();
-        if (frames == LARGE_ENTRY_FRAMES) {
+        if (!isLarge) {
+            isLarge = true;
             largeSinceNs = nowNs;
         }
         if (nowNs - nextReportNs >= 0) {
             nextReportNs = nowNs + INTERVAL_NS;
-            onProgress.accept(frame.time() + nowNs - largeSinceNs);
+            onProgress.accept(timeNs + nowNs - largeSinceNs);
         }
     }
 }

@@ -10,7 +10,7 @@ import org.agrona.concurrent.EpochNanoClock;
  * The dependencies that the node provides to its service.
  *
  * @param onFacts receives the service's status several times per second, on the service's thread.
- * @param onProgress runs several times per second while a large log entry writes frames, on the service's thread.
+ * @param onProgress runs several times per second while a large log entry is executed, on the service's thread.
  * @param onCapacity receives the capacity limits stored in a snapshot, before the remaining state is loaded.
  * @param onFailure receives a fatal error, on the service's thread.
  * @param liveChannel the channel on which the service sends live frames.

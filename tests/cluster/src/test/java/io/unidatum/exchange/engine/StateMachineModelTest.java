@@ -159,6 +159,7 @@ class StateMachineModelTest {
             final EngineUnderTest restored = new EngineUnderTest();
             restored.machine.state().purges.threshold = sliceSize;
             restored.machine.state().purges.sliceSize = sliceSize;
+            restored.machine.state().overdue.searchLimit = sliceSize;
             restored.restore(exchange.engine.snapshot());
             final int restoredAt = exchange.log.size();
             for (final RandomStep step : inputs.draw("after", Histories.upTo(100))) {
@@ -167,6 +168,25 @@ class StateMachineModelTest {
             }
             exchange.log.stream().skip(restoredAt).forEach(restored::apply);
             assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
+        });
+    }
+
+    /** Most resting orders have an expiry time here, and slices of one order leave them overdue for many steps. */
+    @Test
+    @Slow
+    void shouldDoWhatTheModelDoesWhileOrdersAreOverdue() {
+        Property.tries(20).check(Histories.upTo(300), history -> {
+            final ModelledExchange exchange = new ModelledExchange();
+            exchange.sliceSize(1);
+            for (final RandomStep step : history) {
+                exchange.step(
+                        switch (step.kind()) {
+                            case LIMIT, ICEBERG -> step.with(RandomStep.Kind.GTD, 0);
+                            case RETENTION, KILL_SWITCH -> step.with(RandomStep.Kind.DEAD_MAN, 0);
+                            case ADMIN -> step.with(RandomStep.Kind.TIMER, 0);
+                            default -> step;
+                        });
+            }
         });
     }
 

@@ -59,6 +59,10 @@ public final class SetDeadManTimerHandler implements CommandHandler {
     /** Extends all timers by the time that the cluster had no leader. */
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
+            if (state.deadlines.deadManTimers.time((Account) timed) <= state.time - gapNs) {
+                // The timer ran out before the gap, so its orders are already overdue.
+                continue;
+            }
             final Account account = state.barrier.preserve((Account) timed);
             final long deadline = Money.addSaturating(state.deadlines.deadManTimers.time(account), gapNs);
             state.deadlines.deadManTimers.set(account, deadline);

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.handler.admin;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
+import io.unidatum.exchange.engine.base.Progress;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
@@ -39,7 +40,9 @@ public final class RecordStateHashHandler implements CommandHandler {
             snapshotWriter.writeSummary(output);
             events.stateHashRecorded(output.hash(), StateHashes.SUMMARY);
         } else {
-            events.stateHashRecorded(snapshotWriter.write(DISCARD), StateHashes.WHOLE_STATE);
+            final Progress progress = new Progress(state.onProgress);
+            events.stateHashRecorded(
+                    snapshotWriter.write((buffer, offset, length) -> progress.step()), StateHashes.WHOLE_STATE);
         }
         return RejectReason.NONE;
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.handler.admin;
 
+import io.unidatum.exchange.engine.base.Progress;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
@@ -8,6 +9,7 @@ import io.unidatum.exchange.engine.matching.MarketResumption;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.Purge;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -39,20 +41,31 @@ public final class SetEncodingVersionHandler implements CommandHandler {
                 || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
+        final Progress progress = new Progress(state.onProgress);
         if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
-            state.deposits.resequence(framer.lastSequence() + 1);
+            state.deposits.resequence(framer.lastSequence() + 1, progress);
         }
         if (!state.hasPublicOrderIds() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
-            state.instruments.sorted().forEach(this::upgradeBook);
+            state.instruments.sorted().forEach(instrument -> upgradeBook(instrument, progress));
         }
         state.encodingVersion = decoder.encodingVersion();
+        if (state.tradesAroundOverdueOrders()) {
+            state.purges.forEach(this::reopenIfOnlyExpiring);
+        }
         events.encodingVersionChanged(decoder.encodingVersion());
         return RejectReason.NONE;
     }
 
+    private void reopenIfOnlyExpiring(final Purge purge) {
+        if (!purge.coversAnySide()) {
+            state.purges.begin(purge.instrument, false);
+            resumption.onResumed(purge.instrument);
+        }
+    }
+
     /** Gives resting orders their public ids, and has a running auction show its triggered orders. */
-    private void upgradeBook(final Instrument instrument) {
-        instrument.assignPublicIds(state.barrier);
+    private void upgradeBook(final Instrument instrument, final Progress progress) {
+        instrument.assignPublicIds(state.barrier, progress);
         if (instrument.status == InstrumentStatus.AUCTION) {
             resumption.onResumed(instrument);
         }

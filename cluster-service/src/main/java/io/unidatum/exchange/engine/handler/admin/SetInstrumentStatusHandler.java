@@ -53,7 +53,7 @@ public final class SetInstrumentStatusHandler implements CommandHandler {
         if (duration < 0 || duration > EngineLimits.MAX_STATUS_DURATION_NS || duration != 0 && !mayBeTimed) {
             return RejectReason.INVALID_DURATION;
         }
-        final boolean isPurging = instrument == null ? !state.purges.isEmpty() : instrument.isPurging();
+        final boolean isPurging = instrument == null ? state.purges.closeAnyMarket() : instrument.isClosedByPurge();
         if (isPurging && MarketStatus.trades(status)) {
             // Opening could uncross the book, and so trade the orders that are still to be cancelled.
             return RejectReason.OVERLOADED;

@@ -186,7 +186,7 @@ public final class MassQuoteHandler implements CommandHandler {
         if (MakerProtection.isFrozen(state.positions.get(account, instrument), now)) {
             return RejectReason.MAKER_PROTECTION;
         }
-        if (instrument.isPurging()) {
+        if (instrument.isClosedByPurge()) {
             return RejectReason.OVERLOADED;
         }
         switch (instrument.status) {

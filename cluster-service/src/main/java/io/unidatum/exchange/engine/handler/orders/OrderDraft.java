@@ -58,6 +58,10 @@ final class OrderDraft {
 
     /** Points the decoder at an order of a command's group, which is a NewOrder without its header. */
     NewOrderDecoder wrapGroupEntry(final Command command, final int index) {
+        return wrapGroupEntry(decoder, command, index);
+    }
+
+    static NewOrderDecoder wrapGroupEntry(final NewOrderDecoder decoder, final Command command, final int index) {
         final int at = command.tailOffset() + GroupSizeEncodingDecoder.ENCODED_LENGTH + index * command.tailWord(0);
         return decoder.wrap(
                 command.buffer(),
@@ -274,7 +278,7 @@ final class OrderDraft {
         }
         if (order.quoteAmount != 0) {
             final long max = instrument.lots(instrument.maxOrderQuantity);
-            order.quantityLots = QuoteAmount.lots(order, ticks, max, replaced, isTest);
+            order.quantityLots = QuoteAmount.lots(order, ticks, max, replaced, state.overdue, isTest);
             if (order.quantityLots == 0) {
                 return RejectReason.INVALID_QUOTE_AMOUNT;
             }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OverdueOrders;
 
 /** Converts the quote amount of a market buy, including fees, into a quantity. */
 final class QuoteAmount {
@@ -15,7 +16,7 @@ final class QuoteAmount {
     /**
      * Returns the lots that the order's quote amount can buy. It walks the asks up to the worst price, and converts any
      * remainder at that price. Makers that might not trade are ignored, so the actual cost never exceeds the amount.
-     * These are reduce-only orders, and the firm's own orders if they would be cancelled.
+     * These are reduce-only and overdue orders, and the firm's own orders if they would be cancelled.
      *
      * @param order supplies the amount, owner, fee rate and self-trade prevention mode.
      * @param worstTicks the highest price at which the order may trade.
@@ -28,6 +29,7 @@ final class QuoteAmount {
             final long worstTicks,
             final long maxLots,
             final ReplacedOrders replaced,
+            final OverdueOrders overdue,
             final boolean displayedOnly) {
         final Instrument instrument = order.instrument;
         long rest = notional(order.quoteAmount, order.takerRate);
@@ -37,7 +39,7 @@ final class QuoteAmount {
             // This cannot overflow: an order rests here, so one lot at this price fits in 63 bits.
             final long lotPrice = level.price() * instrument.notionalPerTickLot;
             final long affordable = rest / lotPrice;
-            final long onOffer = onOffer(level, order, affordable, replaced, displayedOnly);
+            final long onOffer = onOffer(level, order, affordable, replaced, overdue, displayedOnly);
             if (affordable < onOffer) {
                 return Math.min(lots + affordable, maxLots);
             }
@@ -62,12 +64,14 @@ final class QuoteAmount {
             final EngineOrder order,
             final long affordable,
             final ReplacedOrders replaced,
+            final OverdueOrders overdue,
             final boolean displayedOnly) {
         final boolean withoutOwn = order.prevention() == Prevention.CANCEL_OLDEST;
         long lots = 0;
         for (BookOrder maker = level.first(); maker != null && lots <= affordable; maker = maker.behind()) {
             final boolean isOwn = maker.owner() == order.owner();
-            if (!maker.isGuarded() && !(isOwn && (withoutOwn || replaced.contains(maker)))) {
+            final boolean isSkipped = maker.isGuarded() || overdue.affect((EngineOrder) maker);
+            if (!isSkipped && !(isOwn && (withoutOwn || replaced.contains(maker)))) {
                 lots += displayedOnly && !isOwn ? maker.visible() : maker.leaves();
             }
         }

@@ -10,16 +10,17 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** Pins the size from which a market refuses orders during a mass cancel or expiry. Logs replay only with this size. */
+/** Pins the size from which a market refuses orders in encoding version 11. Logs replay only with this size. */
 class PurgeThresholdTest {
     private static final int THRESHOLD = 20_000;
 
-    private final MarketFixture market = MarketFixture.newest();
+    private final MarketFixture market = new MarketFixture();
     private final EngineFixture exchange = market.exchange;
 
     @Test
@@ -64,6 +65,7 @@ class PurgeThresholdTest {
     }
 
     private void placeExpiring(final int count) {
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
         final OrderMessage order = limit(SELL, "1", "100").until(market.at(10));
         for (int i = 0; i < count; i++) {
             accept(exchange.trade(MAKER, order));

@@ -90,7 +90,8 @@ class DeadlineHeapTest {
 
     @Test
     void shouldRunDueWorkKindByKindUntilNoneIsLeft() {
-        final Deadlines deadlines = new Deadlines();
+        final ExchangeState state = new ExchangeState(1, 0);
+        final Deadlines deadlines = state.deadlines;
         final List<String> done = new ArrayList<>();
         final Expiries first = expiriesOf(1);
         final Expiries second = expiriesOf(2);
@@ -104,8 +105,7 @@ class DeadlineHeapTest {
         deadlines.expiries.set(late, 11);
         deadlines.reviews.set(new FirmVolume(account), 2);
         final DueWork work = new DueWork(
-                deadlines,
-                new SnapshotBarrier(),
+                state,
                 (each, now) -> done.add("order " + each.first().id),
                 (each, now) -> {
                     done.add("account " + each.id);
@@ -115,9 +115,9 @@ class DeadlineHeapTest {
                 (each, now) -> done.add("instrument"),
                 (each, now) -> done.add("review"));
 
-        work.apply(0);
+        work.apply(0, 0);
         assertThat(done).isEmpty();
-        work.apply(10);
+        work.apply(10, 0);
         assertThat(done).containsExactly("order 1", "order 2", "account 7", "connection", "review", "order 1");
         assertThat(deadlines.next()).isEqualTo(11);
     }

@@ -80,7 +80,7 @@ final class AdminEventWriter {
         writer.origin(e.origin());
         e.instrumentSequence(++i.sequence)
                 .instrumentId(i.id)
-                .status(i.status)
+                .status(i.publishedStatus)
                 .reason(reason)
                 .until(i.until);
         if (i.until != 0) {

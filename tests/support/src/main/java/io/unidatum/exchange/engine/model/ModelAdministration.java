@@ -100,6 +100,9 @@ final class ModelAdministration {
             state.instruments.values().forEach(this::numberRestingOrders);
         }
         state.encodingVersion = version;
+        if (version >= 12) {
+            exchange.purges.reopenExpiringMarkets();
+        }
         exchange.adminEvents.version();
     }
 

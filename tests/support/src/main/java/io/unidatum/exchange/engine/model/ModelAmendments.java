@@ -258,6 +258,7 @@ final class ModelAmendments {
                 exchange.orderEvents.amendedStopInBook(order, change.before);
             }
             order.place = null;
+            exchange.overdue.clearWayOf(order);
             if (exchange.matching.mayReduce(order)) {
                 exchange.matching.execute(order);
             }

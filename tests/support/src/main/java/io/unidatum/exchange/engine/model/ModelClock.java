@@ -2,12 +2,15 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Models the scheduled actions, such as order expiry and timers. */
 final class ModelClock {
+    private record Timer(long deadline, Runnable action) {}
+
     private record Due(ModelAccount account, ModelConnection connection) {}
 
     private final ModelExchange exchange;
@@ -18,17 +21,15 @@ final class ModelClock {
         state = exchange.state;
     }
 
-    /** Runs all due actions, writing their events in separate frames. */
-    void run() {
+    /** Runs the due actions, writing their events in separate frames. Timers that were due at a time are left over. */
+    void run(final long backlogUntil) {
         if (nextDeadline() <= state.time) {
             exchange.beginByItself();
-            while (nextDeadline() <= state.time) {
-                expire();
-                runDeadMen();
-                closeConnections();
-                changeStates();
-                exchange.fees.review();
-            }
+            expire();
+            runDeadMen(backlogUntil);
+            closeConnections(backlogUntil);
+            changeStates();
+            exchange.fees.review();
             exchange.triggers.drain();
             exchange.spending.announce();
         }
@@ -37,8 +38,9 @@ final class ModelClock {
     private void expire() {
         Optional<ModelOrder> due = nextExpired();
         for (int count = 1; due.isPresent(); count++) {
-            if (exchange.purges.needsPurge(count)) {
-                exchange.purges.begin(due.get().instrument);
+            final boolean closes = state.encodingVersion < 12;
+            if (closes ? exchange.purges.needsPurge(count) : count > exchange.purges.sliceSize) {
+                exchange.purges.begin(due.get().instrument, closes);
             } else {
                 exchange.matching.cancel(due.get(), CancelReason.EXPIRED);
             }
@@ -51,20 +53,40 @@ final class ModelClock {
                 .min(Comparator.comparingLong(o -> o.expireTime));
     }
 
-    private void runDeadMen() {
-        state.accounts.values().stream()
-                .filter(a -> isDue(a.deadManDeadline))
-                .sorted(Comparator.comparingLong(a -> a.deadManDeadline))
-                .forEach(exchange.accounts::deadManIsDue);
+    private void runDeadMen(final long backlogUntil) {
+        fire(
+                backlogUntil,
+                state.accounts.values().stream()
+                        .filter(a -> isDue(a.deadManDeadline))
+                        .sorted(Comparator.comparingLong(a -> a.deadManDeadline))
+                        .map(a -> new Timer(a.deadManDeadline, () -> exchange.accounts.deadManIsDue(a)))
+                        .toList());
     }
 
-    private void closeConnections() {
-        state.accounts.values().stream()
-                .flatMap(a -> a.connections.values().stream().map(c -> new Due(a, c)))
-                .filter(due -> isDue(due.connection.deadline))
-                .sorted(Comparator.comparingLong(due -> due.connection.deadline))
-                .toList()
-                .forEach(due -> exchange.accounts.close(due.account, due.connection));
+    private void closeConnections(final long backlogUntil) {
+        fire(
+                backlogUntil,
+                state.accounts.values().stream()
+                        .flatMap(a -> a.connections.values().stream().map(c -> new Due(a, c)))
+                        .filter(due -> isDue(due.connection.deadline))
+                        .sorted(Comparator.comparingLong(due -> due.connection.deadline))
+                        .map(due -> new Timer(
+                                due.connection.deadline, () -> exchange.accounts.close(due.account, due.connection)))
+                        .toList());
+    }
+
+    /** Fires due timers in order. From encoding version 12 on, it stops after a slice of timers and orders. */
+    private void fire(final long backlogUntil, final List<Timer> timers) {
+        final boolean isSliced = state.encodingVersion >= 12;
+        if (isSliced && timers.stream().anyMatch(timer -> timer.deadline <= backlogUntil)) {
+            return;
+        }
+        final int open = state.orders.size();
+        for (int i = 0;
+                i < timers.size() && (!isSliced || i + open - state.orders.size() < exchange.purges.sliceSize);
+                i++) {
+            timers.get(i).action.run();
+        }
     }
 
     private void changeStates() {

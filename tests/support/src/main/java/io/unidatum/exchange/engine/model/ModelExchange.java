@@ -37,6 +37,7 @@ public final class ModelExchange implements ExchangeFacts {
     final ModelLists lists = new ModelLists(this);
     final ModelCancels cancels = new ModelCancels(this);
     final ModelPurges purges = new ModelPurges(this);
+    final ModelOverdue overdue = new ModelOverdue(this);
     final ModelMarkets markets = new ModelMarkets(this);
     final ModelAccounts accounts = new ModelAccounts(this);
     final ModelWithdrawals withdrawals = new ModelWithdrawals(this);
@@ -70,7 +71,7 @@ public final class ModelExchange implements ExchangeFacts {
 
     /** Advances to the given cluster time, runs the actions that are due, and cancels a slice of the purges. */
     public void onTimer(final long timestamp) {
-        advance(timestamp);
+        advance(timestamp, Long.MIN_VALUE);
         purges.runSlice();
     }
 
@@ -78,13 +79,18 @@ public final class ModelExchange implements ExchangeFacts {
     public void sliceSize(final int orders) {
         purges.threshold = orders;
         purges.sliceSize = orders;
+        overdue.searchLimit = orders;
     }
 
     private void advance(final long timestamp) {
+        advance(timestamp, state.time);
+    }
+
+    private void advance(final long timestamp, final long backlogUntil) {
         state.time = Math.max(state.time, timestamp);
         requests.forget(state.time);
         outcome = new ModelOutcome();
-        clock.run();
+        clock.run(backlogUntil);
     }
 
     /** Handles the closure of a cluster session at the given cluster time. */
@@ -262,7 +268,12 @@ public final class ModelExchange implements ExchangeFacts {
         if (command.templateId == BalancesQueryDecoder.TEMPLATE_ID) {
             return balances(command);
         }
-        return process(command);
+        final byte[] response = process(command);
+        if (state.encodingVersion >= 12) {
+            beginByItself();
+            state.instruments.values().forEach(markets::publish);
+        }
+        return response;
     }
 
     /** Checks and executes a readable command that is neither a query nor an envelope. */
@@ -277,6 +288,7 @@ public final class ModelExchange implements ExchangeFacts {
         if (refusal != RejectReason.NONE) {
             return reject(command, refusal);
         }
+        overdue.before(command);
         if (command.isNumbered) {
             return carryOut(command, null);
         }

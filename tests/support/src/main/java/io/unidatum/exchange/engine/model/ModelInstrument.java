@@ -19,10 +19,12 @@ final class ModelInstrument {
     long haltDuration;
     long auctionDuration;
     InstrumentStatus status = InstrumentStatus.OPEN;
+    InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
     /** The end of a timed status; 0 if it lasts until an operator changes it. */
     long until;
 
     boolean isPurging;
+    boolean isClosedByPurge;
 
     /** The sides that operators' mass cancels have covered during the purge in progress. */
     final Set<Side> purgedSides = EnumSet.noneOf(Side.class);

@@ -89,13 +89,34 @@ final class ModelMarkets {
         final ModelCommand command = exchange.writer.byItself();
         instrument.status = InstrumentStatus.HALTED;
         instrument.until = instrument.haltDuration == 0 ? 0 : state.time + instrument.haltDuration;
-        exchange.adminEvents.status(instrument, "price collar");
+        announce(instrument, "price collar");
         exchange.writer.end(command);
+    }
+
+    /** Publishes the status of an instrument if it has begun or ceased to refuse orders. */
+    void publish(final ModelInstrument instrument) {
+        if (toPublish(instrument) != instrument.publishedStatus) {
+            final String refusal =
+                    instrument.isClosedByPurge ? "orders are being cancelled" : "order entry is suspended";
+            announce(instrument, toPublish(instrument) == instrument.status ? "orders are accepted again" : refusal);
+        }
+    }
+
+    private void announce(final ModelInstrument instrument, final String reason) {
+        instrument.publishedStatus = toPublish(instrument);
+        exchange.adminEvents.status(instrument, reason);
+    }
+
+    private InstrumentStatus toPublish(final ModelInstrument instrument) {
+        final boolean refuses = instrument.isClosedByPurge || exchange.retention.isSuspended();
+        return state.encodingVersion >= 12 && refuses && instrument.status != InstrumentStatus.HALTED
+                ? InstrumentStatus.CANCEL_ONLY
+                : instrument.status;
     }
 
     /** Ends a timed halt or auction. */
     void timeIsUp(final ModelInstrument instrument) {
-        if (instrument.isPurging) {
+        if (instrument.isClosedByPurge) {
             change(instrument, instrument.status, state.time + ModelState.SECOND, "orders are being cancelled");
         } else if (instrument.status == InstrumentStatus.AUCTION) {
             change(instrument, InstrumentStatus.OPEN, 0, "auction is over");
@@ -126,7 +147,7 @@ final class ModelMarkets {
         }
         instrument.status = status;
         instrument.until = until;
-        exchange.adminEvents.status(instrument, reason);
+        announce(instrument, reason);
         exchange.triggers.elect(instrument, prices);
         exchange.triggers.resume(instrument);
     }

@@ -232,6 +232,7 @@ final class ModelMassQuotes {
                 quote.id = state.nextOrderId++;
                 state.orders.add(quote);
                 exchange.orderEvents.accepted(quote);
+                exchange.overdue.clearWayOf(quote);
                 exchange.matching.execute(quote);
             }
         }
@@ -246,6 +247,7 @@ final class ModelMassQuotes {
         exchange.orderEvents.amended(order, before, inPlace);
         if (!inPlace) {
             order.place = null;
+            exchange.overdue.clearWayOf(order);
             exchange.matching.execute(order);
         }
     }

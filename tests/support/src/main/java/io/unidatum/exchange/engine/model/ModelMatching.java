@@ -187,6 +187,9 @@ final class ModelMatching {
             final long quantity,
             final boolean auction,
             final ModelPrices prices) {
+        if (exchange.overdue.affects(maker) || exchange.overdue.affects(taker)) {
+            throw new AssertionError("an overdue order trades: " + maker.id + " or " + taker.id);
+        }
         final ModelInstrument instrument = maker.instrument;
         final BigInteger notional = Exact.notional(price, quantity);
         final BigInteger takerFee = taker.fill(notional, quantity, auction);

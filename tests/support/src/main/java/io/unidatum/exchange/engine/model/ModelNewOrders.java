@@ -135,7 +135,10 @@ final class ModelNewOrders {
         exchange.outcome.about(order);
         if (order.isWaitingType()) {
             exchange.triggers.await(order);
-        } else if (exchange.matching.mayReduce(order)) {
+            return;
+        }
+        exchange.overdue.clearWayOf(order);
+        if (exchange.matching.mayReduce(order)) {
             exchange.matching.execute(order);
         }
     }
@@ -284,7 +287,7 @@ final class ModelNewOrders {
             order.price = protection.longValueExact();
         }
         if (order.quoteAmount.signum() != 0) {
-            order.quantity = new ModelQuoteAmount(state).quantity(order);
+            order.quantity = new ModelQuoteAmount(exchange).quantity(order);
             order.leaves = order.quantity;
             Rejected.when(order.quantity == 0, RejectReason.INVALID_QUOTE_AMOUNT);
         }

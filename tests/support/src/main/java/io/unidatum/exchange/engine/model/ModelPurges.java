@@ -33,7 +33,7 @@ final class ModelPurges {
     }
 
     static void checkNotPurging(final ModelInstrument instrument) {
-        Rejected.when(instrument.isPurging, RejectReason.OVERLOADED);
+        Rejected.when(instrument.isClosedByPurge, RejectReason.OVERLOADED);
     }
 
     boolean isEmpty() {
@@ -44,10 +44,20 @@ final class ModelPurges {
         return state.encodingVersion >= 11 && orders > threshold;
     }
 
-    void begin(final ModelInstrument instrument) {
+    void begin(final ModelInstrument instrument, final boolean closes) {
+        instrument.isClosedByPurge = closes;
         if (!instrument.isPurging) {
             instrument.isPurging = true;
             turns.add(instrument);
+        }
+    }
+
+    void reopenExpiringMarkets() {
+        for (final ModelInstrument instrument : turns) {
+            if (instrument.purgedSides.isEmpty()) {
+                instrument.isClosedByPurge = false;
+                exchange.triggers.resume(instrument);
+            }
         }
     }
 
@@ -56,7 +66,7 @@ final class ModelPurges {
         orders.forEach(order -> coveredIds.add(order.id));
         for (final ModelInstrument instrument : state.instruments.values()) {
             if (orders.stream().anyMatch(order -> order.instrument == instrument)) {
-                begin(instrument);
+                begin(instrument, true);
                 instrument.purgedSides.addAll(side == Side.NULL_VAL ? List.of(Side.BUY, Side.SELL) : List.of(side));
             }
         }
@@ -78,7 +88,9 @@ final class ModelPurges {
                 turns.add(instrument);
             } else {
                 instrument.isPurging = false;
+                instrument.isClosedByPurge = false;
                 instrument.purgedSides.clear();
+                exchange.markets.publish(instrument);
                 exchange.triggers.resume(instrument);
             }
         }

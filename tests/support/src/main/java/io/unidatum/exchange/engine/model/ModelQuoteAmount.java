@@ -6,10 +6,12 @@ import java.math.BigInteger;
 
 /** Converts the quote amount of a market buy into a base quantity. */
 final class ModelQuoteAmount {
+    private final ModelExchange exchange;
     private final ModelState state;
 
-    ModelQuoteAmount(final ModelState state) {
-        this.state = state;
+    ModelQuoteAmount(final ModelExchange exchange) {
+        this.exchange = exchange;
+        state = exchange.state;
     }
 
     /** Walks the asks up to the order's price for as long as the amount, less the fee, pays for them. */
@@ -23,7 +25,9 @@ final class ModelQuoteAmount {
                 break;
             }
             final boolean own = maker.isOfFirmOf(order);
-            if (maker.reduceOnly || own && order.prevention == SelfTradePrevention.CANCEL_OLDEST) {
+            if (maker.reduceOnly
+                    || exchange.overdue.affects(maker)
+                    || own && order.prevention == SelfTradePrevention.CANCEL_OLDEST) {
                 continue;
             }
             final BigInteger perLot = Exact.notional(maker.price, lot);

@@ -175,7 +175,8 @@ final class ModelSnapshot {
                         .lotSize(i.lot)
                         .maxOrderQuantity(i.maxQuantity)
                         .protectionBand(i.band)
-                        .status(i.status)
+                        .status(i.publishedStatus)
+                        .ownStatus(i.status)
                         .instrumentSequence(i.sequence)
                         .lastPrice(i.lastPrice)
                         .statusUntil(i.until)
@@ -383,6 +384,9 @@ final class ModelSnapshot {
     }
 
     private int knownLength(final MessageEncoderFlyweight encoder) {
+        if (encoder instanceof InstrumentStateEncoder && state.encodingVersion < 12) {
+            return InstrumentStateEncoder.ownStatusEncodingOffset();
+        }
         if (encoder instanceof AccountStateEncoder && state.encodingVersion < 8) {
             return AccountStateEncoder.masterAccountEncodingOffset();
         }

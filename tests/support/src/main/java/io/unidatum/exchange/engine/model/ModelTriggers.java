@@ -100,7 +100,7 @@ final class ModelTriggers {
     }
 
     private Optional<ModelOrder> next(final ModelInstrument instrument) {
-        if (instrument.isPurging) {
+        if (instrument.isClosedByPurge) {
             return Optional.empty();
         }
         if (instrument.status == InstrumentStatus.AUCTION && state.encodingVersion >= 11) {
@@ -124,6 +124,7 @@ final class ModelTriggers {
                 trigger(order);
             }
         }
+        exchange.overdue.clearCrossing(instrument);
         return entrants;
     }
 
@@ -142,6 +143,9 @@ final class ModelTriggers {
     }
 
     private void trigger(final ModelOrder order) {
+        if (exchange.overdue.remove(order)) {
+            return;
+        }
         if (order.isSuspended()) {
             exchange.outcome.resume(order);
         } else if (order.isWaitingType()) {
@@ -156,6 +160,7 @@ final class ModelTriggers {
     }
 
     private void measureBand(final ModelOrder order) {
+        exchange.overdue.clearTopFor(order);
         final OrderEventWriter.Before before = OrderEventWriter.Before.of(order);
         final ModelOrder best = state.best(order.instrument, ModelState.opposite(order.side));
         if (best != null) {
@@ -196,6 +201,7 @@ final class ModelTriggers {
     }
 
     private void enter(final ModelOrder order) {
+        exchange.overdue.clearWayOf(order);
         if (!exchange.matching.mayReduce(order)) {
             return;
         }

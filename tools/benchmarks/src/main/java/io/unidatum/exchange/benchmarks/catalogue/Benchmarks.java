@@ -10,6 +10,7 @@ import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
 import io.unidatum.exchange.benchmarks.cost.CostProgram;
 import io.unidatum.exchange.benchmarks.curve.CurveProgram;
 import io.unidatum.exchange.benchmarks.engine.EngineProgram;
+import io.unidatum.exchange.benchmarks.engine.PausesProgram;
 import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.page.PageProgram;
@@ -100,6 +101,12 @@ public final class Benchmarks implements TaskCatalogue {
                         """,
                         CostProgram.class,
                         "-Xms2g -Xmx2g -XX:+UseParallelGC -XX:+UseTransparentHugePages"),
+                forked(
+                        "pauses",
+                        "The longest log entries of a full exchange: a version switch, a mass expiry, a mass cancel",
+                        "ACCOUNTS  accounts, each with a deposit and an open order; default: 1000000",
+                        PausesProgram.class,
+                        "-Xms4g -Xmx4g -XX:+UseZGC"),
                 forked(
                         "view",
                         "The heap that a gateway's read model needs for each account, key and order",

@@ -10,12 +10,14 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.OverdueOrders;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class QuoteAmountWorkTest {
     private static final int MAKERS = 20_000;
     private static final ReplacedOrders NONE = new ReplacedOrders();
+    private static final OverdueOrders NOTHING_OVERDUE = new ExchangeState(1, 0).overdue;
 
     /**
      * An order whose amount is too small to buy anything is rejected at no cost to its sender, so it must be cheap to
@@ -46,6 +48,6 @@ final class QuoteAmountWorkTest {
 
     private static long lots(final EngineOrder order, final long amount, final long ticks, final long maxLots) {
         order.quoteAmount = amount;
-        return QuoteAmount.lots(order, ticks, maxLots, NONE, false);
+        return QuoteAmount.lots(order, ticks, maxLots, NONE, NOTHING_OVERDUE, false);
     }
 }

@@ -1,0 +1,23 @@
+package io.unidatum.exchange.engine.base;
+
+/**
+ * Counts the steps of one long piece of work that writes no events, and tells the host now and then that it advances.
+ * Otherwise clients would take the silence for a dead leader and give up their sessions.
+ */
+public final class Progress {
+    private static final int STEPS_PER_REPORT = 1 << 14;
+
+    private final Runnable listener;
+    private int steps;
+
+    public Progress(final Runnable listener) {
+        this.listener = listener;
+    }
+
+    public void step() {
+        if (++steps == STEPS_PER_REPORT) {
+            steps = 0;
+            listener.run();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.unidatum.exchange.engine.handler.orders;
+
+import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.matching.OverdueRemoval;
+import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ClientOrderId;
+import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
+import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
+import io.unidatum.exchange.sbe.order.NewOcoDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
+
+/**
+ * Finds what the checks of an order command will read, and has the overdue orders there removed: the order that it
+ * changes, and the top of the book up to each of its prices. The command's fields have not been validated yet.
+ */
+public final class CommandReach {
+    private final NewOrderDecoder newOrder = new NewOrderDecoder();
+    private final AmendOrderDecoder amend = new AmendOrderDecoder();
+    private final ReplaceOrderDecoder replace = new ReplaceOrderDecoder();
+    private final NewOcoDecoder oco = new NewOcoDecoder();
+    private final MassQuoteDecoder quote = new MassQuoteDecoder();
+    private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ExchangeState state;
+    private final OverdueRemoval removal;
+
+    public CommandReach(final ExchangeState state, final OverdueRemoval removal) {
+        this.state = state;
+        this.removal = removal;
+    }
+
+    public void clear(final Command command, final Account account) {
+        switch (command.templateId()) {
+            case NewOrderDecoder.TEMPLATE_ID ->
+                clearFor(account, newOrder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), 0));
+            case NewOrderListDecoder.TEMPLATE_ID -> clearForGroup(command, account);
+            case ReplaceOrderDecoder.TEMPLATE_ID -> clearForReplacement(command, account);
+            case AmendOrderDecoder.TEMPLATE_ID -> clearForAmendment(command, account);
+            case NewOcoDecoder.TEMPLATE_ID -> {
+                oco.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+                clearUpTo(account, oco.instrumentId(), oco.side(), oco.limitPrice());
+            }
+            case MassQuoteDecoder.TEMPLATE_ID -> clearForQuotes(command, account);
+            default -> {
+                // No other command reads the book.
+            }
+        }
+    }
+
+    private void clearForReplacement(final Command command, final Account account) {
+        replace.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
+        survivor(command, account, replace.orderId(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
+        clearForGroup(command, account);
+    }
+
+    private void clearForAmendment(final Command command, final Account account) {
+        amend.wrap(command.buffer(), command.blockOffset(), command.blockLength(), 0);
+        final EngineOrder order =
+                survivor(command, account, amend.orderId(), AmendOrderDecoder.clientOrderIdEncodingOffset());
+        if (order != null) {
+            clearUpTo(account, order.instrument.id, order.isBuy() ? Side.BUY : Side.SELL, amend.newPrice());
+        }
+    }
+
+    private void clearForQuotes(final Command command, final Account account) {
+        quote.wrap(command.buffer(), command.blockOffset(), command.blockLength(), MassQuoteDecoder.SCHEMA_VERSION);
+        final MassQuoteDecoder.QuotesDecoder levels = quote.quotes();
+        while (levels.hasNext()) {
+            levels.next();
+            clearUpTo(account, quote.instrumentId(), levels.side(), levels.price());
+        }
+    }
+
+    private void clearForGroup(final Command command, final Account account) {
+        for (int i = 0; i < command.tailWord(1); i++) {
+            clearFor(account, OrderDraft.wrapGroupEntry(newOrder, command, i));
+        }
+    }
+
+    /** Returns the order that a command names, or null if it is unknown or was overdue. */
+    private EngineOrder survivor(final Command command, final Account account, final long id, final int clientIdAt) {
+        final EngineOrder order = id != 0
+                ? state.openOrders.get(account, id)
+                : state.openOrders.get(
+                        account, clientOrderId.read(command.bytes(), command.blockOffset() + clientIdAt));
+        return order == null || removal.remove(order) ? null : order;
+    }
+
+    private void clearFor(final Account account, final NewOrderDecoder order) {
+        final long anyPrice = OverdueRemoval.anyPrice(bookSide(order.side()));
+        final long limit = order.orderType() == OrderType.MARKET ? anyPrice : order.price();
+        clearUpTo(account, order.instrumentId(), order.side(), limit);
+    }
+
+    private void clearUpTo(final Account account, final long instrumentId, final Side side, final long limit) {
+        final Instrument instrument = state.instruments.get(instrumentId);
+        if (instrument != null && limit > 0 && (side == Side.BUY || side == Side.SELL)) {
+            removal.clearTop(instrument, account, bookSide(side), limit);
+        }
+    }
+
+    private static BookSide bookSide(final Side side) {
+        return side == Side.BUY ? BookSide.BUY : BookSide.SELL;
+    }
+}
