@@ -22,15 +22,15 @@ final class FillEstimate<T extends BookOrder> {
 
     private long[] planned = new long[INITIAL_CAPACITY];
 
+    private boolean tracksPositions;
+
     FillEstimate(final MatchListener<T> listener) {
         this.listener = listener;
     }
 
     long fillable(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
         if (makers.hasGuarded()) {
-            final long fillable = withGuards(taker, makers, worstPrice, wanted);
-            releaseExcess();
-            return fillable;
+            return simulate(taker, makers, worstPrice, wanted, Long.MAX_VALUE);
         }
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
@@ -61,17 +61,60 @@ final class FillEstimate<T extends BookOrder> {
         return wanted - left;
     }
 
+    boolean canFill(final T taker, final PriceLadder<T> makers, final long worstPrice, final long maxSteps) {
+        if (!levelsHold(makers, worstPrice, taker.leaves, maxSteps)) {
+            return false;
+        }
+        final long fillable = maxSteps == Long.MAX_VALUE
+                ? fillable(taker, makers, worstPrice, taker.leaves)
+                : simulate(taker, makers, worstPrice, taker.leaves, maxSteps);
+        return fillable == taker.leaves;
+    }
+
+    /** Whether the first levels within a price hold a quantity. This settles most failures without reading an order. */
+    private boolean levelsHold(
+            final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxOrders) {
+        if (makers.quantity() < wanted) {
+            return false;
+        }
+        long left = wanted;
+        long orders = 0;
+        for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
+            left -= makers.levelTotal();
+            orders += makers.levelOrders();
+            if (left <= 0 || orders >= maxOrders) {
+                break;
+            }
+        }
+        return left <= 0;
+    }
+
+    private long simulate(
+            final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxSteps) {
+        tracksPositions = makers.hasGuarded();
+        if (tracksPositions) {
+            plannedByPosition.clear();
+        }
+        final long fillable = inRounds(taker, makers, worstPrice, wanted, maxSteps);
+        releaseExcess();
+        return fillable;
+    }
+
     /**
      * Simulates each level in rounds: first the visible quantity of every order, then successive iceberg refills. The
      * sequence matters because a guarded order's allowance depends on its owner's earlier fills. Runs in time linear in
-     * the number of orders and refills.
+     * the number of orders and refills, each of which is a step.
      */
-    private long withGuards(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
-        plannedByPosition.clear();
+    private long inRounds(
+            final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxSteps) {
+        long steps = 0;
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
             int count = 0;
             for (T maker = makers.levelFirst(); maker != null; maker = makers.behind(maker)) {
+                if (steps++ == maxSteps) {
+                    return wanted - left;
+                }
                 if (maker.owner == taker.owner && taker.owner != 0) {
                     if (taker.prevention() != Prevention.CANCEL_OLDEST) {
                         return wanted - left;
@@ -93,6 +136,9 @@ final class FillEstimate<T extends BookOrder> {
             while (count != 0) {
                 int kept = 0;
                 for (int i = 0; i < count; i++) {
+                    if (steps++ == maxSteps) {
+                        return wanted - left;
+                    }
                     final BookOrder maker = refilled[i];
                     final long open = open(maker, planned[i]);
                     final long quantity = plan(maker, Math.min(Math.min(open, maker.display), left));
@@ -126,7 +172,7 @@ final class FillEstimate<T extends BookOrder> {
     /** Records a simulated fill and returns its quantity. */
     @SuppressWarnings("unchecked")
     private long plan(final BookOrder order, final long quantity) {
-        final long position = listener.positionKey((T) order);
+        final long position = tracksPositions ? listener.positionKey((T) order) : 0;
         if (position != 0 && quantity != 0) {
             plannedByPosition.put(position, plannedByPosition.get(position) + quantity);
         }

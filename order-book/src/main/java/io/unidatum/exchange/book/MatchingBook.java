@@ -93,6 +93,20 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
+     * Returns whether {@link #match} would fill an order completely now, without modifying the book. Unlike
+     * {@link #fillable}, it can take a time that does not depend on the size of the book.
+     *
+     * @param taker the order to simulate, which must not be resting.
+     * @param worstPrice the price limit.
+     * @param maxSteps the most resting orders that the match may meet, where each refill of an iceberg counts as
+     *     another; {@code Long.MAX_VALUE} for no limit.
+     * @return false if some quantity would be left after those.
+     */
+    public boolean canFill(final T taker, final long worstPrice, final long maxSteps) {
+        return estimate.canFill(taker, ladder(taker.side().opposite()), worstPrice, maxSteps);
+    }
+
+    /**
      * Ends an auction by matching bids at or above a price with asks at or below it, all at that price, until one side
      * is exhausted. Orders trade in price-time priority with their full open quantity. An iceberg whose visible
      * quantity is used up is refilled at the back of its level, as in {@link #match}. Self-trade prevention does not

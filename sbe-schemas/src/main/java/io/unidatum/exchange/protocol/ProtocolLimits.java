@@ -26,6 +26,12 @@ public final class ProtocolLimits {
     /** Minimum order value in 10<sup>-8</sup> of the quote asset. Needed because the smallest fee is one such unit. */
     public static final long MIN_NOTIONAL = 1_000;
 
+    /**
+     * Maximum number of resting orders that a fill-or-kill order or a market buy by amount looks at before it trades,
+     * from encoding version 12 on. The search may end without a trade, so nothing else would bound its cost.
+     */
+    public static final int MAX_ORDERS_SEARCHED = 4_096;
+
     /** Maximum number of sub-accounts per firm. */
     public static final int MAX_SUB_ACCOUNTS = 100;
 

@@ -23,6 +23,14 @@ public final class EngineLimits {
      */
     public static final int MAX_SENDER_WINDOWS = 1 << 18;
 
+    /** Further windows for the accounts of firms whose own add up to at most {@link #SENDER_SHARE}. */
+    public static final int SENDER_RESERVE = 1 << 17;
+
+    public static final int SENDER_SHARE = 1 << 10;
+
+    /** The idle time after which any other firm may evict an account's sender: one hour. */
+    public static final long ABANDONED_SENDER_NS = 3_600_000_000_000L;
+
     /** The default limit on a firm's open orders. */
     public static final int MAX_OPEN_ORDERS_PER_ACCOUNT = 100_000;
 

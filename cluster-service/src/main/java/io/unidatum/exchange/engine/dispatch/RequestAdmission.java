@@ -16,6 +16,9 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 /**
  * Decides whether the request store has room for a new request. Part of the store is reserved for low-volume firms and
  * counted separately, so that a flood of requests, even of cancels, cannot lock those firms out.
+ *
+ * <p>From encoding version 12 on, all requests beyond the first half of the store are counted in this way. Of the room
+ * between that half and the reserve, a firm may hold as much as remains free, so a flood leaves room for busy ones.
  */
 final class RequestAdmission {
     /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
@@ -43,10 +46,20 @@ final class RequestAdmission {
         if (!state.hasRequestReserve()) {
             return requests.isFull() ? Verdict.REFUSE : Verdict.REMEMBER;
         }
-        final long excess = requests.size() - requests.reserveUsed() - state.capacity.unreserved(Resource.REQUESTS);
-        if (excess < 0) {
-            return Verdict.REMEMBER;
-        }
+        final long unreserved = state.capacity.unreserved(Resource.REQUESTS);
+        final long common =
+                state.sharesOutRequestStore() ? state.capacity.limits().requests() / 2 : unreserved;
+        final long excess = requests.size() - requests.reserveUsed() - common;
+        return excess < 0 ? Verdict.REMEMBER : admitBeyond(command, excess, unreserved - common);
+    }
+
+    /**
+     * Admits a request once the common part of the store is full.
+     *
+     * @param sharedOut the room between the common part and the reserve.
+     */
+    private Verdict admitBeyond(final Command command, final long excess, final long sharedOut) {
+        final RequestStore requests = state.requests;
         final Capacity limits = state.capacity.limits();
         final boolean isProtective = command.reducesRisk();
         if (isProtective && excess < limits.requests() / HEADROOM_DIVISOR) {
@@ -56,9 +69,10 @@ final class RequestAdmission {
             return requests.size() < EngineLimits.MAX_STORED_REQUESTS ? Verdict.REMEMBER : Verdict.REFUSE;
         }
         final long firm = firmOf(command);
+        final long free = sharedOut - requests.reserveUsed();
         if (firm != 0
-                && requests.reserveUsed() < limits.reserve(Resource.REQUESTS)
-                && requests.reserveUsedBy(firm) < limits.share(Resource.REQUESTS)) {
+                && free + limits.reserve(Resource.REQUESTS) > 0
+                && requests.reserveUsedBy(firm) < Math.max(free, limits.share(Resource.REQUESTS))) {
             return Verdict.REMEMBER_IN_RESERVE;
         }
         // Executing such a command twice cannot spend funds.

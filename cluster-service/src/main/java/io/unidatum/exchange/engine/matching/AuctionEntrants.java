@@ -4,7 +4,7 @@ import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.engine.state.TriggerBook;
 import java.util.function.Consumer;
 import org.agrona.collections.LongArrayList;
 
@@ -90,15 +90,8 @@ public final class AuctionEntrants {
         }
     }
 
-    /**
-     * Returns whether a triggered order may take part in the auction. Fill-or-kill orders may not, because an auction
-     * cannot guarantee a complete fill. Plain market orders may not either, because there is no best price from which
-     * to compute their protection price.
-     */
     private static boolean mayEnter(final EngineOrder order) {
-        return order.mayRest
-                || order.isConditional()
-                        && order.timeInForce() != TimeInForce.FOK
-                        && order.instrument.hasRoomFor(order, order.leaves());
+        return TriggerBook.suitsAuctions(order)
+                && (order.mayRest || order.instrument.hasRoomFor(order, order.leaves()));
     }
 }

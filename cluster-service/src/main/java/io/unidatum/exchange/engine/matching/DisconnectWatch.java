@@ -32,6 +32,7 @@ public final class DisconnectWatch {
         WatchedConnection connection = state.connections.get(account, id);
         if (connection == null) {
             connection = state.connections.open(account, id, clusterSessionId);
+            connection.lowestOrderId = state.nextOrderId;
         } else {
             state.connections.move(connection, clusterSessionId);
             state.deadlines.connections.remove(connection);

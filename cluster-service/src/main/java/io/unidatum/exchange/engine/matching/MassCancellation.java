@@ -16,9 +16,13 @@ import java.util.Arrays;
 public final class MassCancellation {
     private static final int INITIAL_CAPACITY = 1024;
 
+    /** Bounds the cost of counting spared orders, which a client could have counted again and again. */
+    private static final int MAX_COUNTED = 100;
+
     private final ExchangeState state;
     private final AccountOrderLists accountOrders;
     private final OrderExecution execution;
+    private final SelectionStarts starts;
     private long[] ids = new long[INITIAL_CAPACITY];
     private int count;
 
@@ -26,6 +30,7 @@ public final class MassCancellation {
         this.state = state;
         this.accountOrders = state.accountOrders;
         this.execution = execution;
+        this.starts = new SelectionStarts(state);
     }
 
     /** Cancels all open orders of an account. */
@@ -37,7 +42,8 @@ public final class MassCancellation {
      * Cancels an account's open orders on the given sides. A null instrument means all instruments.
      *
      * @param sparesAfter orders that were accepted after this cluster time stay open.
-     * @return the number of orders that stay open for that reason.
+     * @return the number of orders that stay open for that reason, among the {@link #MAX_COUNTED} open orders of the
+     *     account from the first of them on.
      */
     public int cancel(
             final Account account,
@@ -46,8 +52,10 @@ public final class MassCancellation {
             final long sparesAfter,
             final CancelReason reason) {
         int spared = 0;
+        int counted = 0;
         count = 0;
-        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
+        final EngineOrder first = starts.first(account, instrument, sides);
+        for (EngineOrder order = first; order != null && counted < MAX_COUNTED; order = accountOrders.next(order)) {
             if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
                 if (order.acceptedTime > sparesAfter) {
                     spared++;
@@ -55,6 +63,8 @@ public final class MassCancellation {
                     gather(order);
                 }
             }
+            // Ids ascend with time, so all later orders are spared too.
+            counted += spared == 0 ? 0 : 1;
         }
         cancelGathered(reason);
         return spared;
@@ -68,7 +78,7 @@ public final class MassCancellation {
     /** Cancels the open orders that were sent under an account's connection. */
     void cancel(final WatchedConnection connection) {
         count = 0;
-        for (EngineOrder order = accountOrders.first(connection.account);
+        for (EngineOrder order = accountOrders.firstFrom(connection.account, connection.lowestOrderId);
                 order != null;
                 order = accountOrders.next(order)) {
             if (order.connectionId == connection.id) {

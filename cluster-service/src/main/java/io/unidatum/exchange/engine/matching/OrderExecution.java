@@ -327,7 +327,7 @@ public final class OrderExecution implements MarketResumption {
     private boolean isFillable(final EngineOrder order) {
         final long worstTicks =
                 order.instrument.isRestricted ? PriceCollar.worstTicks(order, state.commandNumber) : order.price();
-        return order.instrument.book.fillable(order, worstTicks, order.leaves()) == order.leaves();
+        return order.instrument.book.canFill(order, worstTicks, state.maxOrdersSearched());
     }
 
     private void cancelSelfTrade(final EngineOrder order, final Outcome outcome) {

@@ -30,6 +30,19 @@ public final class AccountOrderLists {
         return order(account.firstOrder);
     }
 
+    /** The account's first open order whose id is at least the given one, or null. Searches from the newest. */
+    public EngineOrder firstFrom(final Account account, final long id) {
+        final EngineOrder first = first(account);
+        if (first == null || first.id >= id) {
+            return first;
+        }
+        EngineOrder found = null;
+        for (EngineOrder order = order(account.lastOrder); order.id >= id; order = previous(order)) {
+            found = order;
+        }
+        return found;
+    }
+
     /** The open order of the same account with the next higher id; null if there is none. */
     public EngineOrder next(final EngineOrder order) {
         return order(links[successor(order.number)]);

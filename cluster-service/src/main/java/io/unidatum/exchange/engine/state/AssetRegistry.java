@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /** All assets, by id and by slot. */
 public final class AssetRegistry {
     private final TreeMap<Integer, Asset> byId = new TreeMap<>();
+    private final Long2ObjectHashMap<Asset> byName = new Long2ObjectHashMap<>();
     private final List<Asset> bySlot = new ArrayList<>();
     private final List<Asset> ordered = new ArrayList<>();
 
@@ -22,18 +24,14 @@ public final class AssetRegistry {
 
     /** Returns the asset with this name, or null. */
     public Asset named(final long name) {
-        for (final Asset asset : bySlot) {
-            if (asset.name == name) {
-                return asset;
-            }
-        }
-        return null;
+        return byName.get(name);
     }
 
     public Asset create(final int id, final long name) {
         final Asset asset = new Asset(id, name, bySlot.size());
         bySlot.add(asset);
         byId.put(id, asset);
+        byName.put(name, asset);
         ordered.clear();
         ordered.addAll(byId.values());
         return asset;

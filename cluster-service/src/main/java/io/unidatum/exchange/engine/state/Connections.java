@@ -30,8 +30,12 @@ public final class Connections {
 
     /** Makes an order belong to a connection, or to none if that is not open or the order is to outlast it. */
     public void assign(final EngineOrder order, final long id) {
-        final boolean isWatched = id != 0 && !order.has(OrderFlag.KEEP_ON_DISCONNECT) && get(order.account, id) != null;
-        order.connectionId = isWatched ? id : 0;
+        final WatchedConnection connection =
+                id == 0 || order.has(OrderFlag.KEEP_ON_DISCONNECT) ? null : get(order.account, id);
+        order.connectionId = connection == null ? 0 : id;
+        if (connection != null && order.id < connection.lowestOrderId) {
+            connection.lowestOrderId = order.id;
+        }
     }
 
     /** Whether the account has the maximum number of connections. */

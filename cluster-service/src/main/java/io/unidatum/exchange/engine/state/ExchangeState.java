@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.journal.JournalRetention;
 import io.unidatum.exchange.protocol.FeeSchedule;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 
 /** The entire replicated state except the journal's counters. Shared by the handlers and the snapshot code. */
@@ -59,5 +60,10 @@ public final class ExchangeState extends VersionGates {
             feeAccount = accounts.get(ReservedAccounts.FEES);
         }
         return barrier.preserve(feeAccount);
+    }
+
+    /** The most resting orders that an order may look at before it trades. */
+    public long maxOrdersSearched() {
+        return boundsBookSearches() ? ProtocolLimits.MAX_ORDERS_SEARCHED : Long.MAX_VALUE;
     }
 }

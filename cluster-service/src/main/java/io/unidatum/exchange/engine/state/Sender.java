@@ -49,6 +49,9 @@ public final class Sender {
     /** The last snapshot that has copied this sender; see {@link SnapshotBarrier}. */
     public int snapshotNumber;
 
+    /** The value of {@link #lastUsed} by which its {@link SenderPool}s order it. It is not replicated state. */
+    long queuedUse;
+
     private long oldestNumber = 1;
     private long highestNumber;
     private long[] ring = new long[MIN_WINDOW * RECORD_WORDS];

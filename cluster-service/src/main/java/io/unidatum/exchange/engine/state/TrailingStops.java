@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.Money;
 import java.util.Arrays;
+import org.agrona.collections.Long2LongCounterMap;
 
 /**
  * The trailing stops of one instrument and side. Their triggers follow favourable moves of the last price. Each order
@@ -20,6 +21,8 @@ public final class TrailingStops {
     private final TriggerHeap heap;
     private EngineOrder[] orders = new EngineOrder[0];
     private int size;
+    /** Null until the first order arrives, because most instruments never have one. */
+    private Long2LongCounterMap countByFirm;
     /** A conservative bound on the orders' peaks. A price that is no better than this moves no trigger. */
     private long worstPeak;
 
@@ -35,25 +38,24 @@ public final class TrailingStops {
 
     /** Counts the trailing stops of the account's whole firm. */
     int countOf(final Account account) {
-        int count = 0;
-        for (int i = 0; i < size; i++) {
-            if (orders[i].account.master == account.master) {
-                count++;
-            }
-        }
-        return count;
+        return countByFirm == null ? 0 : (int) countByFirm.get(account.master.id);
     }
 
     void add(final EngineOrder order) {
         if (size == orders.length) {
             orders = Arrays.copyOf(orders, Math.max(INITIAL_CAPACITY, size * 2));
         }
+        if (countByFirm == null) {
+            countByFirm = new Long2LongCounterMap(0);
+        }
+        countByFirm.incrementAndGet(order.account.master.id);
         order.trailingIndex = size;
         orders[size++] = order;
         worstPeak = sells ? Math.min(worstPeak, order.trailingPeak) : Math.max(worstPeak, order.trailingPeak);
     }
 
     void remove(final EngineOrder order) {
+        countByFirm.decrementAndGet(order.account.master.id);
         final EngineOrder last = orders[--size];
         orders[size] = null;
         if (last != order) {

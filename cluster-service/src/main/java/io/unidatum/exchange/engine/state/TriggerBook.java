@@ -7,6 +7,7 @@ import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class TriggerBook {
 
     private EngineOrder firstElected;
     private EngineOrder lastElected;
+    /** No order from the head of the queue to this one can join an auction. A search hint, which may be null. */
+    private EngineOrder lastExcluded;
+
     private long buyLotsToRest;
     private long sellLotsToRest;
 
@@ -102,6 +106,7 @@ public final class TriggerBook {
 
     /** Puts an order back at the head of the queue after the price collar has stopped it. */
     public void addInterrupted(final EngineOrder order) {
+        lastExcluded = null;
         order.flags |= OrderFlag.INTERRUPTED;
         order.waitingPlace = OrderPlace.TRIGGERED;
         order.priority = firstElected == null ? 0 : firstElected.priority - 1;
@@ -194,11 +199,27 @@ public final class TriggerBook {
         return order == null ? firstElected : order;
     }
 
-    /** Appends the ids of the standby orders in priority order, followed by the ids of the queued orders. */
+    /**
+     * Whether an order's terms let it join an auction once it is triggered. Fill-or-kill orders may not, because an
+     * auction cannot guarantee a complete fill. Plain market orders may not either, because there is no best price from
+     * which to compute their protection price.
+     */
+    public static boolean suitsAuctions(final EngineOrder order) {
+        return order.mayRest || order.isConditional() && order.timeInForce() != TimeInForce.FOK;
+    }
+
+    /**
+     * Appends the ids of the standby orders in priority order, followed by the ids of the queued orders. It leaves out
+     * those at the head of the queue that cannot join an auction, which would otherwise be read again for each entrant.
+     */
     public void collectTriggered(final LongArrayList ids) {
         collect(standbySells, ids);
         collect(standbyBuys, ids);
-        for (EngineOrder order = firstElected; order != null; order = order.nextTriggered) {
+        EngineOrder order = lastExcluded == null ? firstElected : lastExcluded.nextTriggered;
+        for (; order != null && !suitsAuctions(order); order = order.nextTriggered) {
+            lastExcluded = order;
+        }
+        for (; order != null; order = order.nextTriggered) {
             ids.addLong(order.id);
         }
     }
@@ -270,6 +291,9 @@ public final class TriggerBook {
     }
 
     private void unlink(final EngineOrder order) {
+        if (order == lastExcluded) {
+            lastExcluded = order.previousTriggered;
+        }
         if (order.previousTriggered == null) {
             firstElected = order.nextTriggered;
         } else {

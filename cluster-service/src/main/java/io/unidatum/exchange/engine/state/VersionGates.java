@@ -276,6 +276,26 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.DEADLINES;
     }
 
+    /** Whether the accounts' senders have a reserve, which firms with large windows cannot take. */
+    public final boolean hasSenderReserve() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
+    /** Whether the second half of the request store is shared out among firms, and not only its reserve. */
+    public final boolean sharesOutRequestStore() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
+    /** Whether fill-or-kill orders and market buys by amount look at a limited number of resting orders. */
+    public final boolean boundsBookSearches() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
+    /** Whether a customer's kill switch writes no AccountChanged event if the account is already blocked. */
+    public final boolean omitsRepeatedKillSwitches() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
     /** Whether a command's deadline is separate from the time for which its outcome is remembered. */
     public final boolean hasDeadlines() {
         return encodingVersion >= EncodingVersions.DEADLINES;

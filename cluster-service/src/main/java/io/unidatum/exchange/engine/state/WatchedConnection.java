@@ -17,6 +17,9 @@ public final class WatchedConnection implements Timed {
     /** The account's next connection, in order of unsigned id. */
     public WatchedConnection next;
 
+    /** No order with a lower id belongs to it. A search hint that is not replicated state, and 0 after a snapshot. */
+    public long lowestOrderId;
+
     private int heapIndex = NOT_TIMED;
 
     WatchedConnection(final Account account, final long id) {

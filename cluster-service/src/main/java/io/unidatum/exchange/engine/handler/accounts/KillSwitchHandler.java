@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -39,8 +40,11 @@ public final class KillSwitchHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        account.blocked = true;
-        events.accountChanged(account, reasonText);
+        // No rate limit refuses a kill switch, so repeating it must not add a row to the audit trail each time.
+        if (!account.blocked || command.role() == Role.OPERATOR || !state.omitsRepeatedKillSwitches()) {
+            account.blocked = true;
+            events.accountChanged(account, reasonText);
+        }
         cancellation.cancel(account, CancelReason.KILL_SWITCH);
         for (final Account subAccount : account.subAccounts) {
             cancellation.cancel(subAccount, CancelReason.KILL_SWITCH);

@@ -35,7 +35,7 @@ public final class OpenSenderHandler implements CommandHandler {
             return RejectReason.INVALID_LIMIT;
         }
         final int rounded = Math.max(Sender.MIN_WINDOW, BitUtil.findNextPositivePowerOfTwo((int) window));
-        final Sender sender = state.senders.open(identity, rounded, command.now());
+        final Sender sender = state.senders.open(identity, rounded, command.now(), state.hasSenderReserve());
         if (sender == null) {
             return RejectReason.OVERLOADED;
         }

@@ -21,6 +21,7 @@ final class QuoteAmount {
      * @param order supplies the amount, owner, fee rate and self-trade prevention mode.
      * @param worstTicks the highest price at which the order may trade.
      * @param maxLots the upper bound on the result.
+     * @param maxOrders the number of asks after which the walk ends.
      * @param displayedOnly whether to ignore other firms' hidden quantity, which a test order must not reveal.
      * @return the number of lots; 0 if the amount does not cover one.
      */
@@ -28,22 +29,25 @@ final class QuoteAmount {
             final EngineOrder order,
             final long worstTicks,
             final long maxLots,
+            final long maxOrders,
             final ReplacedOrders replaced,
             final OverdueOrders overdue,
             final boolean displayedOnly) {
         final Instrument instrument = order.instrument;
         long rest = notional(order.quoteAmount, order.takerRate);
         long lots = 0;
+        long orders = maxOrders;
         PriceLevel level = instrument.book.best(BookSide.SELL);
-        while (level != null && level.price() <= worstTicks && lots < maxLots) {
+        while (level != null && level.price() <= worstTicks && lots < maxLots && orders > 0) {
             // This cannot overflow: an order rests here, so one lot at this price fits in 63 bits.
             final long lotPrice = level.price() * instrument.notionalPerTickLot;
             final long affordable = rest / lotPrice;
-            final long onOffer = onOffer(level, order, affordable, replaced, overdue, displayedOnly);
+            final long onOffer = onOffer(level, orders, order, affordable, replaced, overdue, displayedOnly);
             if (affordable < onOffer) {
                 return Math.min(lots + affordable, maxLots);
             }
             lots += onOffer;
+            orders -= level.orderCount();
             rest -= onOffer * lotPrice;
             level = instrument.book.worse(BookSide.SELL, level);
         }
@@ -61,6 +65,7 @@ final class QuoteAmount {
     /** Sums a level's tradable lots, stopping as soon as they exceed the affordable quantity. */
     private static long onOffer(
             final PriceLevel level,
+            final long maxOrders,
             final EngineOrder order,
             final long affordable,
             final ReplacedOrders replaced,
@@ -68,7 +73,8 @@ final class QuoteAmount {
             final boolean displayedOnly) {
         final boolean withoutOwn = order.prevention() == Prevention.CANCEL_OLDEST;
         long lots = 0;
-        for (BookOrder maker = level.first(); maker != null && lots <= affordable; maker = maker.behind()) {
+        BookOrder maker = level.first();
+        for (long i = 0; i < maxOrders && maker != null && lots <= affordable; i++, maker = maker.behind()) {
             final boolean isOwn = maker.owner() == order.owner();
             final boolean isSkipped = maker.isGuarded() || overdue.affect((EngineOrder) maker);
             if (!isSkipped && !(isOwn && (withoutOwn || replaced.contains(maker)))) {

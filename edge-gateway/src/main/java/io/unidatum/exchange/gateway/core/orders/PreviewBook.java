@@ -10,6 +10,8 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.BigInteger;
@@ -69,7 +71,10 @@ final class PreviewBook implements MatchListener<BookOrder> {
         final BookOrder taker = new BookOrder();
         taker.open(side, worstTicks, lots, firm);
         taker.prevention(prevention(selfTrade));
-        if (isWhole && book.fillable(taker, worstTicks, lots) < lots) {
+        final long maxSteps = view.encodingVersion() >= EncodingVersions.DEADLINES
+                ? ProtocolLimits.MAX_ORDERS_SEARCHED
+                : Long.MAX_VALUE;
+        if (isWhole && !book.canFill(taker, worstTicks, maxSteps)) {
             return PreviewFill.none(lots * instrument.lotSize(), true);
         }
         final Placement placement = book.match(taker, worstTicks);

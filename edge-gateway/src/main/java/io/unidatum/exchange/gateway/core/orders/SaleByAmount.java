@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.OrderSpec;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
@@ -57,6 +58,7 @@ public final class SaleByAmount {
         private BigInteger rest;
         private long bestPrice;
         private long lots;
+        private int orders;
 
         Count(final ExchangeView view, final OrderSpec order, final long account) {
             this.instrument = view.instrument(order.instrumentId());
@@ -73,8 +75,8 @@ public final class SaleByAmount {
             if (bestPrice == 0) {
                 throw RejectTable.of(RejectReason.NO_LIQUIDITY).exception();
             }
-            // Hidden liquidity may absorb the remainder. Size it at the best price, so that the sale does not exceed
-            // the amount.
+            // Hidden liquidity, or bids beyond those searched, may absorb the remainder. Size it at the best price, so
+            // that the sale does not exceed the amount.
             lots = Math.min(maxLots, lots + lotsFor(bestPrice));
             if (lots == 0) {
                 throw RejectTable.of(RejectReason.INVALID_QUOTE_AMOUNT).exception();
@@ -91,7 +93,7 @@ public final class SaleByAmount {
             final long sold = Math.min(offered, lotsFor(bid.price()));
             lots += sold;
             rest = rest.subtract(PreviewFill.value(bid.price(), sold * instrument.lotSize()));
-            return sold == offered && lots < maxLots;
+            return sold == offered && lots < maxLots && ++orders < ProtocolLimits.MAX_ORDERS_SEARCHED;
         }
 
         private long lotsFor(final long price) {

@@ -26,9 +26,9 @@ public final class HeapModels {
 
     /**
      * A node's fixed memory, which covers Aeron, a snapshot in progress, the request store's partly filled pages, and
-     * 42 MiB for the windows of senders that number their commands.
+     * 52 MiB for the windows of senders that number their commands.
      */
-    private static final long NODE_FIXED_BYTES = 138 * MIB;
+    private static final long NODE_FIXED_BYTES = 148 * MIB;
 
     /**
      * A gateway's fixed memory, which covers its servers, the replay windows of private streams and the queues between

@@ -190,17 +190,18 @@ class CapacityTest {
     void shouldServeOthersWhileOneFirmFloodsTheRequestStore() {
         limit(Resource.REQUESTS, 64);
         exchange.pass(10 * SECOND);
-        for (int i = 0; i < 57; i++) {
+        // The firm gets the first half of the store, and half of the 24 places between that and the reserve.
+        for (int i = 0; i < 44; i++) {
             accept(market.sell("1", "100"));
         }
         refused(RejectReason.OVERLOADED, market.sell("1", "100"));
         accept(exchange.cancel(MAKER, 1));
         assertThat(exchange.send(EngineFixture.GATEWAY, lastRequest()).replayed())
                 .isTrue();
-        for (long order = 2; order <= 57; order++) {
+        for (long order = 2; order <= 44; order++) {
             accept(exchange.cancel(MAKER, order));
         }
-        assertThat(exchange.machine.usage(Resource.REQUESTS)).isEqualTo(57 + 16);
+        assertThat(exchange.machine.usage(Resource.REQUESTS)).isEqualTo(44 + 16);
 
         accept(market.buy("1", "90"));
         accept(withdraw());

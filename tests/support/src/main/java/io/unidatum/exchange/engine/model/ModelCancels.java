@@ -55,8 +55,12 @@ final class ModelCancels {
         final CancelReason reason = operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
         final Predicate<ModelOrder> spared = o -> command.spares(o, state.time);
         final Predicate<ModelOrder> hit = fits.and(spared.negate());
-        exchange.outcome.leaves = state.orders(fits.and(spared))
-                .filter(o -> o.account == account || firm && o.account.master == account)
+        exchange.outcome.leaves = state.accounts.values().stream()
+                .filter(each -> each == account || firm && each.master == account)
+                .flatMap(each -> state.orders(o -> o.account == each)
+                        .dropWhile(fits.and(spared).negate())
+                        .limit(100))
+                .filter(fits)
                 .count();
         cancelAll(hit.and(o -> everybody || o.account == account), reason);
         if (firm) {
@@ -68,8 +72,11 @@ final class ModelCancels {
         final KillSwitchDecoder d = command.read(new KillSwitchDecoder());
         final ModelAccount account = rules.customer(command.account);
         Rejected.when(!command.isPrintable(KillSwitchDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
+        final boolean isRepeated = account.blocked && command.role != Role.OPERATOR && state.encodingVersion >= 12;
         account.blocked = true;
-        exchange.adminEvents.account(account, d.reason());
+        if (!isRepeated) {
+            exchange.adminEvents.account(account, d.reason());
+        }
         cancelAll(o -> o.account == account, CancelReason.KILL_SWITCH);
         exchange.firms.subAccounts(account).forEach(sub -> cancelAll(o -> o.account == sub, CancelReason.KILL_SWITCH));
     }

@@ -295,8 +295,8 @@ public final class ModelExchange implements ExchangeFacts {
         final ModelRequests.Remembered remembered = requests.find(command);
         if (remembered == null) {
             final ModelAccount account = state.accounts.get(command.account);
-            final ModelRequests.Room room =
-                    requests.roomFor(command, account == null ? null : account.master, capacity.limits());
+            final ModelRequests.Room room = requests.roomFor(
+                    command, account == null ? null : account.master, capacity.limits(), state.encodingVersion);
             return room == null && !ModelRequests.isProtective(command)
                     ? reject(command, RejectReason.OVERLOADED)
                     : carryOut(command, room);

@@ -33,7 +33,8 @@ final class ModelFillable {
                 .forEach(maker -> makers.add(new Copy(maker)));
         final Map<ModelAccount, Long> traded = new HashMap<>();
         long filled = 0;
-        while (filled < taker.leaves && !makers.isEmpty()) {
+        long steps = exchange.state.encodingVersion >= 12 ? 4_096 : Long.MAX_VALUE;
+        while (filled < taker.leaves && !makers.isEmpty() && steps-- > 0) {
             final Copy maker = makers.get(0);
             if (!ModelState.isWithin(taker.side, maker.order.price, taker.price)
                     || exchange.collars.isOutside(taker.instrument, maker.order.price)) {

@@ -104,19 +104,21 @@ final class ModelRequests {
     }
 
     /** Returns the capacity in which to store a request, or null if none is available. */
-    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
-        final long reserve = limits.reserve(Resource.REQUESTS);
+    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits, final int version) {
+        final long unreserved = limits.requests() - limits.reserve(Resource.REQUESTS);
+        final long commonSize = version >= 12 ? limits.requests() / 2 : unreserved;
         final long headroom = isProtective(command) ? limits.requests() / 4 : 0;
         final Room common = new Room(null);
-        if (count(common) < limits.requests() - reserve + headroom
+        if (count(common) < commonSize + headroom
                 || command.templateId == RequestWithdrawalDecoder.TEMPLATE_ID
                 || command.role != Role.GATEWAY && CommandProof.isNeeded(command.templateId, command.account)) {
             return common;
         }
         final Room own = new Room(firm);
-        return firm != null && size() - count(common) < reserve && count(own) < limits.share(Resource.REQUESTS)
-                ? own
-                : null;
+        final long used = commonSize + size() - count(common);
+        final boolean fits = count(own) < unreserved - used
+                || used < limits.requests() && count(own) < limits.share(Resource.REQUESTS);
+        return firm != null && fits ? own : null;
     }
 
     private long count(final Room room) {

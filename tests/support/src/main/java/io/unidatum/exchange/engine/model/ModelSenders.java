@@ -19,6 +19,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 /** The senders that number their commands, with the responses in their windows. */
 final class ModelSenders {
     private static final long IDLE = 30 * ModelState.SECOND;
+    private static final long ABANDONED = 3_600 * ModelState.SECOND;
 
     static final class Sender {
         final TreeMap<Long, byte[]> responses = new TreeMap<>();
@@ -74,12 +75,14 @@ final class ModelSenders {
         sender.epoch = Math.max(exchange.state.time, byEpoch.isEmpty() ? 0 : byEpoch.lastKey() + 1);
         final List<Sender> all = new ArrayList<>(byEpoch.values());
         all.add(sender);
-        if (sender.account != 0) {
-            evict(all, other -> other.firm == sender.firm, 16_384);
+        final boolean hasReserve = sender.account != 0 && exchange.state.encodingVersion >= 12;
+        List<Sender> kept = keptWith(sender, all, 16_384, 262_144, hasReserve ? ABANDONED : IDLE);
+        if (kept == null && hasReserve) {
+            kept = keptWith(sender, all, 1_024, 262_144 + 131_072, IDLE);
         }
-        evict(all, other -> other.account == 0 == (sender.account == 0), 262_144);
+        Rejected.when(kept == null, RejectReason.OVERLOADED);
         byEpoch.clear();
-        all.forEach(each -> byEpoch.put(each.epoch, each));
+        kept.forEach(each -> byEpoch.put(each.epoch, each));
         exchange.outcome.orderId = sender.epoch;
     }
 
@@ -90,15 +93,32 @@ final class ModelSenders {
                         .flatMap(sender -> sender.responses.keySet().stream().map(n -> outcomeOf(sender, n))));
     }
 
-    private void evict(final List<Sender> all, final Predicate<Sender> set, final long limit) {
-        while (all.stream().filter(set).mapToLong(sender -> sender.window).sum() > limit) {
+    /** Returns the senders that remain under the given limits, or null if the new one does not fit. */
+    private List<Sender> keptWith(
+            final Sender sender, final List<Sender> all, final long ofFirm, final long ofPool, final long idle) {
+        final List<Sender> kept = new ArrayList<>(all);
+        final Predicate<Sender> pool = other -> other.account == 0 == (sender.account == 0);
+        final boolean fits = (sender.account == 0 || evict(kept, other -> other.firm == sender.firm, ofFirm, IDLE))
+                && evict(kept, pool, Math.max(ofPool, windows(all, pool) - sender.window), idle);
+        return fits ? kept : null;
+    }
+
+    private boolean evict(final List<Sender> all, final Predicate<Sender> set, final long limit, final long idle) {
+        while (windows(all, set) > limit) {
             final Sender oldest = all.stream()
                     .filter(set)
                     .min(Comparator.comparingLong(sender -> sender.lastUsed))
                     .orElseThrow();
-            Rejected.when(exchange.state.time - oldest.lastUsed <= IDLE, RejectReason.OVERLOADED);
+            if (exchange.state.time - oldest.lastUsed <= idle) {
+                return false;
+            }
             all.remove(oldest);
         }
+        return true;
+    }
+
+    private static long windows(final List<Sender> all, final Predicate<Sender> set) {
+        return all.stream().filter(set).mapToLong(sender -> sender.window).sum();
     }
 
     private MessageEncoderFlyweight stateOf(final Sender sender) {

@@ -31,7 +31,7 @@ final class CostRun {
                         OrderCases.plain(),
                         OrderCases.searching(crowd),
                         AccountCases.of(exchange, crowd),
-                        RiskCases.cancels(),
+                        RiskCases.cancels(encoding),
                         RiskCases.timers())
                 .flatMap(List::stream)
                 .map(each -> measure(exchange, each, repeats))

@@ -15,6 +15,8 @@ import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.state.Sender;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -35,7 +37,7 @@ final class RiskCases {
 
     private RiskCases() {}
 
-    static List<CostCase> cancels() {
+    static List<CostCase> cancels(final int encoding) {
         return List.of(
                 accepted("cancel", x -> {
                     final long orderId = x.trade(CALLER, OrderCases::bid);
@@ -45,6 +47,7 @@ final class RiskCases {
                 withOrder("mass_cancel", c -> c.massCancel(PLAIN, Side.BUY)),
                 rejected("mass_cancel", UNKNOWN_INSTRUMENT, c -> c.massCancel(NO_MARKET, Side.BUY)),
                 CostCase.of("mass_cancel_beside_own_orders", NONE, MAKER, x -> c -> c.massCancel(PLAIN, Side.BUY)),
+                lateMassCancel(encoding),
                 withOrder("firm_mass_cancel", c -> c.firmMassCancel(0, Side.NULL_VAL)),
                 rejected("firm_mass_cancel", UNKNOWN_INSTRUMENT, c -> c.firmMassCancel(NO_MARKET, Side.BUY)),
                 accepted("empty_quote", x -> c -> c.massQuote(PLAIN, 0, SelfTradePrevention.NULL_VAL)),
@@ -104,6 +107,15 @@ final class RiskCases {
                     return x.request(EngineFixture.GATEWAY, account, c -> c.openSender(Sender.MIN_WINDOW));
                 },
                 x -> {});
+    }
+
+    /** A mass cancel from before all of its account's orders, which it therefore spares. */
+    private static CostCase lateMassCancel(final int encoding) {
+        final RejectReason expected = encoding < EncodingVersions.DEADLINES ? RejectReason.EXPIRED_COMMAND : NONE;
+        return CostCase.of("late_mass_cancel_beside_own_orders", expected, MAKER, x -> c -> {
+            c.validUntil = ValidUntil.window(TimeUnit.NANOSECONDS.toMillis(EngineFixture.START) - 1_000, 1, true);
+            return c.massCancel(0, Side.NULL_VAL);
+        });
     }
 
     private static CostCase withOrder(final String name, final Function<Commands, byte[]> command) {

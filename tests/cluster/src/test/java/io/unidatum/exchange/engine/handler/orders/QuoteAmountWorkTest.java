@@ -48,6 +48,6 @@ final class QuoteAmountWorkTest {
 
     private static long lots(final EngineOrder order, final long amount, final long ticks, final long maxLots) {
         order.quoteAmount = amount;
-        return QuoteAmount.lots(order, ticks, maxLots, NONE, NOTHING_OVERDUE, false);
+        return QuoteAmount.lots(order, ticks, maxLots, Long.MAX_VALUE, NONE, NOTHING_OVERDUE, false);
     }
 }
