@@ -29,7 +29,8 @@ final class RiskTranslator {
             "UPDATE accounts SET dead_man_timeout_ns = ?, dead_man_deadline = ? WHERE account_id = ?";
 
     /**
-     * The timeouts of running timers, by account. Setting the same timeout again is a renewal, which is not audited.
+     * The timeouts of running timers, by account. Neither a renewal with the same timeout is audited, nor the
+     * disabling of a timer that is off.
      */
     private final Map<Long, Long> deadManTimeouts;
 
@@ -99,7 +100,7 @@ final class RiskTranslator {
         final OffsetDateTime deadline = runs ? ReferenceRows.time(event.deadline()) : null;
         batch.reference.add(DEAD_MAN, timeout, deadline, account);
         final Long before = runs ? deadManTimeouts.put(account, timeout) : deadManTimeouts.remove(account);
-        if (!runs || before == null || before != timeout) {
+        if (before == null ? runs : before != timeout) {
             final AuditDetails details = new AuditDetails("DeadManTimerSet")
                     .amount("timeoutNs", event.timeoutNs())
                     .amount("deadline", event.deadline());

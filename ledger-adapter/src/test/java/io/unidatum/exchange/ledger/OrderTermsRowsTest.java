@@ -83,6 +83,7 @@ class OrderTermsRowsTest {
         deadMan(BOB, 7, LATER_NS + 2_000);
         deadMan(ALICE, 6, LATER_NS + 3_000);
         deadMan(BOB, 7, 0);
+        deadMan(BOB, 0, 0);
         if (restart) {
             before.close();
             try (StepwiseLedger after =

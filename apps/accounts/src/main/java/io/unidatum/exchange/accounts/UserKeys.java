@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
@@ -17,6 +18,11 @@ import org.slf4j.LoggerFactory;
  */
 final class UserKeys {
     private static final int MAX_KEYS = 50;
+
+    /** Every node verifies the signatures of the commands that create and revoke a key, which delays matching. */
+    private static final int MAX_NEW_KEYS = 300;
+
+    private static final Duration LIMIT_WINDOW = Duration.ofMinutes(5);
     private static final String ENDED =
             "(ended_at IS NOT NULL OR coalesce(expires_at < now() - interval '1 minute', false))";
     private static final String LIVE = " WHERE person_id = ? AND NOT " + ENDED;
@@ -95,6 +101,7 @@ final class UserKeys {
     /** Replaces a session with one for another of the user's accounts, keeping the expiry time. */
     KeyTerms move(final Person person, final String token, final long account, final String newToken) {
         final Listed old = session(token);
+        countNewKey(person);
         final boolean isMaster = account == person.account();
         final KeyTerms moved = create(
                 person,
@@ -128,6 +135,7 @@ final class UserKeys {
 
     /** Creates an API key and notifies its owner. */
     CreatedKey createApiKey(final Person person, final KeyRequest request, final List<SpendingLimit> limits) {
+        countNewKey(person);
         final String token = Tokens.random();
         final KeyTerms key = create(person, request, token);
         try {
@@ -147,6 +155,11 @@ final class UserKeys {
             revoke(key);
             throw ex;
         }
+    }
+
+    /** Logging in does not count, so that a user at this limit can still cancel orders and revoke keys. */
+    private void countNewKey(final Person person) {
+        new AttemptLimiter(database).take("keys " + person.id(), MAX_NEW_KEYS, LIMIT_WINDOW);
     }
 
     /** Creates a key in the database first, so that every key in the cluster can be listed and revoked. */

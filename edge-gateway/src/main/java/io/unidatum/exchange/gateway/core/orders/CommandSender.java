@@ -138,6 +138,10 @@ public final class CommandSender {
         if (isWithoutLeader() && !awaitsSession(List.of(command))) {
             return CompletableFuture.failedFuture(noLeader());
         }
+        if (!admission.tryAdmitKind(command.account(), command.buffer(), 0)) {
+            return CompletableFuture.failedFuture(
+                    ApiError.rateLimited("too many requests of this kind a second: slow down", 1));
+        }
         final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
         if (!offer(command.account(), command.buffer(), 0, command.length(), timeoutNs, outcome)) {
             outcome.future.completeExceptionally(overloaded());
@@ -235,6 +239,10 @@ public final class CommandSender {
         final OrderAdmission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
         if (refusal != null) {
             return refusal;
+        }
+        // The commands that have a limit of their own cannot be in a batch.
+        if (!admission.tryAdmitKind(caller.account(), commands, offset)) {
+            return OrderAdmission.Refusal.RATE_LIMITED;
         }
         final long leftNs = validUntilNs - client.clusterTimeNs();
         // A cancel takes effect after its validUntil too, so it is given time to outlast an election.

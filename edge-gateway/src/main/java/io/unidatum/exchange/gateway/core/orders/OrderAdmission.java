@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
@@ -19,6 +20,7 @@ public final class OrderAdmission {
     private final ApiKeyDirectory keys;
     private final OrderRateLimit rateLimit;
     private final OrderRateLimit testLimit;
+    private final CommandLimits commandLimits;
     private final RecentRequests recent;
     private final OrderBacklog backlog;
     private final BooleanSupplier isWindowFull;
@@ -33,6 +35,7 @@ public final class OrderAdmission {
         this.keys = keys;
         this.rateLimit = rateLimit;
         this.testLimit = rateLimit.separate();
+        this.commandLimits = new CommandLimits(keys::firmOf, clock);
         this.recent = new RecentRequests(clock);
         this.backlog = backlog;
         this.isWindowFull = isWindowFull;
@@ -93,6 +96,9 @@ public final class OrderAdmission {
         }
         try {
             rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
+            if (access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(origin.account())) {
+                throw ApiError.rateLimited("too many withdrawals a second: slow down", 1);
+            }
             recent.add(fingerprint);
         } catch (final ApiException tooMany) {
             if (!recent.tryRetry(fingerprint)) {
@@ -151,5 +157,10 @@ public final class OrderAdmission {
             return Refusal.NOT_PERMITTED;
         }
         return rateLimit.tryAdmit(caller.account(), orders) ? null : Refusal.RATE_LIMITED;
+    }
+
+    /** Charges an encoded command to the limit that its kind may have, or returns false if that is used up. */
+    boolean tryAdmitKind(final long account, final DirectBuffer command, final int offset) {
+        return commandLimits.tryAdmit(account, command, offset);
     }
 }

@@ -135,7 +135,7 @@ public final class OrderRateLimit {
                 .build();
     }
 
-    private record ClockMeter(NanoClock clock) implements TimeMeter {
+    record ClockMeter(NanoClock clock) implements TimeMeter {
         @Override
         public long currentTimeNanos() {
             return clock.nanoTime();

@@ -87,7 +87,7 @@ final class CommandGate {
             return form;
         }
         reducesRisk = RiskReduction.appliesTo(buffer, offset);
-        orders = !reducesRisk && CommandRules.isOrder(templateId) ? 1 : 0;
+        orders = reducesRisk ? 0 : 1;
         validUntil = validUntil(buffer, offset);
         return header(buffer, offset);
     }
@@ -97,7 +97,7 @@ final class CommandGate {
         return commands;
     }
 
-    /** Returns the number of new and amended orders in the last inspected message, for rate limiting. */
+    /** Returns the number of commands in the last inspected message that count towards the order rate limits. */
     int orders() {
         return orders;
     }

@@ -82,6 +82,32 @@ class NumberedCommandsTest {
     }
 
     @Test
+    void shouldLimitTheSendersThatAFirmOpensOverAllItsSessions() throws IOException {
+        final long account = ACCOUNT - 4;
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+                    ctx.binary.port = 0;
+                    ctx.nanoClock = () -> 0;
+                });
+                RawBinaryClient flooding = logOn(gateway, account);
+                RawBinaryClient other = logOn(gateway, account)) {
+            for (int round = 0; round < 5; round++) {
+                for (int i = 0; i < 100; i++) {
+                    final UnsafeBuffer invalid =
+                            encode(command -> command.openSender().window(0));
+                    flooding.write(framed(invalid, invalid.capacity()));
+                }
+                for (int i = 0; i < 100; i++) {
+                    assertThat(flooding.outcome().rejectReason()).isEqualTo(RejectReason.INVALID_LIMIT);
+                }
+            }
+
+            final UnsafeBuffer command = openSender();
+            assertThat(other.write(framed(command, command.capacity())).reject())
+                    .isEqualTo(RejectCode.RATE_LIMITED);
+        }
+    }
+
+    @Test
     void shouldRejectAnOrderThatItsCancelHasOvertaken() throws IOException {
         try (RawBinaryClient slow = logOn(first, ACCOUNT);
                 RawBinaryClient quick = logOn(second, ACCOUNT)) {

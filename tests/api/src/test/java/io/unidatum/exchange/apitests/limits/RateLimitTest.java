@@ -116,6 +116,26 @@ class RateLimitTest {
         }
     }
 
+    @Test
+    void shouldLimitEvenRejectedWithdrawalsButAnswerARetry() {
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> ctx.nanoClock = nowNs::get)) {
+            final RestClient rest = SANDBOX.rest(gateway).as(29006);
+            final RestClient keyed = rest.with("Idempotency-Key", "withdrawal");
+            final String path = "/api/v1/account/withdrawals";
+            final String body = "{\"asset\":\"BTC29\",\"amount\":\"1\",\"address\":\"somewhere\"}";
+            assertThat(keyed.post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
+            for (int i = 1; i < 100; i++) {
+                assertThat(rest.post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
+            }
+
+            assertThat(rest.post(path, body).code()).isEqualTo("RATE_LIMITED");
+
+            assertThat(keyed.post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
+            assertThat(rest.as(29007).post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
+            assertThat(rest.post("/api/v1/orders", ORDER).status()).isEqualTo(201);
+        }
+    }
+
     /** Uses up a limit and returns the response to one more order. */
     private static Response exceed(final RestClient client, final int limit) {
         for (int i = 0; i < limit; i++) {

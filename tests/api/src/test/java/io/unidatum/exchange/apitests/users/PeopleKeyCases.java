@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import java.sql.SQLException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -67,5 +68,16 @@ abstract class PeopleKeyCases extends PeopleExchange {
         await().until(() -> other.ask().status() == 200);
         choosePassword("lea@example.com", "another password");
         await().until(() -> other.ask().code().equals("INVALID_API_KEY"));
+    }
+
+    @Test
+    void shouldLimitNewKeysButNotLoggingIn() throws SQLException {
+        final Person lou = signUp("many-keys@example.com");
+        execute("INSERT INTO people.attempt SELECT 'keys ' || person_id, 300, now() + interval '1 hour'"
+                + " FROM people.person WHERE email = 'many-keys@example.com'");
+
+        assertThat(lou.here().post("/api/v1/people/keys", "{\"label\":\"bot\"}").code())
+                .isEqualTo("TOO_MANY_ATTEMPTS");
+        assertThat(logIn("many-keys@example.com", PASSWORD).status()).isEqualTo(200);
     }
 }
