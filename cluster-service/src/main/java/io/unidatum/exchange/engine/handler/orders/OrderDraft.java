@@ -278,7 +278,8 @@ final class OrderDraft {
         }
         if (order.quoteAmount != 0) {
             final long max = instrument.lots(instrument.maxOrderQuantity);
-            order.quantityLots = QuoteAmount.lots(order, ticks, max, state.maxOrdersSearched(), replaced, state.overdue, isTest);
+            order.quantityLots =
+                    QuoteAmount.lots(order, ticks, max, state.maxOrdersSearched(), replaced, state.overdue, isTest);
             if (order.quantityLots == 0) {
                 return RejectReason.INVALID_QUOTE_AMOUNT;
             }
