@@ -261,6 +261,11 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.GROUPS;
     }
 
+    /** Whether a session with an older fencing token is kept from taking a logical connection back. */
+    public final boolean fencesSupersededSessions() {
+        return encodingVersion >= EncodingVersions.DEADLINES;
+    }
+
     /** Whether a self-trade prevention mode of 0 means that the sender chose none. */
     public final boolean allowsUnsetPrevention() {
         return encodingVersion >= EncodingVersions.GROUPS;

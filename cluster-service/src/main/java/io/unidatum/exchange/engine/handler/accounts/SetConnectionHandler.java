@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.WatchedConnection;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
@@ -49,6 +50,11 @@ public final class SetConnectionHandler implements CommandHandler {
         final long gracePeriodNs = decoder.gracePeriodNs();
         if (gracePeriodNs < 0 || gracePeriodNs > ProtocolLimits.MAX_GRACE_PERIOD_NS) {
             return RejectReason.INVALID_DURATION;
+        }
+        if (connection != null
+                && state.fencesSupersededSessions()
+                && SessionIds.isFencedBy(decoder.sessionId(), SessionIds.tokenOf(connection.sessionId))) {
+            return RejectReason.UNKNOWN_CONNECTION;
         }
         if (connection == null && state.connections.isFull(account)) {
             return RejectReason.TOO_MANY_CONNECTIONS;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.connection;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /**

@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.vertx.core.Context;
@@ -33,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * in each new session. A leader election does not end the session.
  *
  * <p>Any client can take a connection over, but one that reconnects with its {@linkplain SessionIds fencing token}
- * cannot take it back. Shared by all protocols and confined to one event loop.
+ * cannot take it back, and neither can a request that was sent before the present holder came.
+ * Shared by all protocols and confined to one event loop.
  */
 public final class LogicalConnections {
     /** The interval at which {@link #onTimer} must be called. */
@@ -43,6 +45,9 @@ public final class LogicalConnections {
     private static final ApiError SUPERSEDED = ApiError.conflict(
                     "CONNECTION_SUPERSEDED", "another session has taken over this connection: this one is closed")
             .error();
+
+    /** No client gives up on a gateway and opens its connection at another one in less time. */
+    private static final long MAX_TAKEOVER_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Cluster cluster;
     private final LongSupplier clusterSessionId;
@@ -97,6 +102,26 @@ public final class LogicalConnections {
     }
 
     /**
+     * Returns the fencing token for a takeover that may have waited in a socket. It is 0 for a prompt one. A delayed
+     * one gets the token of its time, so that it yields to any session that has opened the connection since. Thread
+     * safe.
+     *
+     * @param notBeforeMs the earliest real time at which the request can have arrived.
+     * @param greetedNs the {@link System#nanoTime()} of the gateway's greeting, which the request answers.
+     */
+    public long tokenOfTakeover(final long notBeforeMs, final long greetedNs) {
+        final long waitedNs = Math.min(
+                TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - notBeforeMs), System.nanoTime() - greetedNs);
+        return tokenOfTakeover(waitedNs);
+    }
+
+    long tokenOfTakeover(final long waitedNs) {
+        return waitedNs < MAX_TAKEOVER_DELAY_NS
+                ? 0
+                : TimeUnit.NANOSECONDS.toSeconds(clusterTimeNs.getAsLong() - waitedNs);
+    }
+
+    /**
      * Creates a connection that has yet to be opened.
      *
      * @param fencingToken that of a client which reconnects, or 0 to take the connection over.
@@ -134,6 +159,9 @@ public final class LogicalConnections {
         }
         final boolean resumed = directory.isKnown(connection.account(), connection.id());
         report(connection, loop, error -> {
+            if (error == SUPERSEDED) {
+                return;
+            }
             if (error != null && connection.wanted() == ConnectionState.OPEN) {
                 // After a timeout the connection may be open in the cluster, so report it as lost.
                 connection.want(ConnectionState.LOST);
@@ -283,6 +311,10 @@ public final class LogicalConnections {
         connection.failed();
         final ApiError error = Failures.errorOr(
                 failure, ApiError.internal("the logical connection could not be opened: send auth again"));
+        if (state == ConnectionState.OPEN && error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())) {
+            onFenced(connection);
+            return SUPERSEDED;
+        }
         final boolean isFinal = error.isFinal();
         if (isFinal) {
             // Retrying is pointless: the connection was superseded, has already ended, or may not be opened.
@@ -295,11 +327,20 @@ public final class LogicalConnections {
                     connection.id(),
                     error.code());
         }
-        if (state == ConnectionState.OPEN || !error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())) {
+        if (!error.code().equals(RejectReason.UNKNOWN_CONNECTION.name())) {
             return error;
         }
         // Either the connection has ended with its orders, or another session holds it and they are still open.
         return directory.isKnown(connection.account(), connection.id()) ? SUPERSEDED : null;
+    }
+
+    /** The cluster knows a later holder, of whom this gateway has not heard yet. */
+    private void onFenced(final LogicalConnection connection) {
+        final Holding holding = holdings.get(new Key(connection.account(), connection.id()));
+        forget(connection);
+        if (holding != null && holding.holder().logical() == connection) {
+            supersede(holding.holder());
+        }
     }
 
     private void forget(final LogicalConnection connection) {

@@ -97,8 +97,12 @@ final class BinaryLogonHandler {
                 session.caller,
                 wantedId,
                 gracePeriodNs,
-                fencingToken(),
+                fencingToken() != 0 ? fencingToken() : tokenOfTakeover(session),
                 (error, resumed) -> server.onLoop(() -> onOpened(session, error, resumed, proof)));
+    }
+
+    private long tokenOfTakeover(final BinarySession session) {
+        return parts.connections().tokenOfTakeover(session.channel.inputAge().onInput(), session.connectedNs);
     }
 
     /** Returns the token of the Logon that is being handled, or 0 if it has none. */

@@ -147,6 +147,7 @@ public final class BinaryVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = context;
+        channels.watch(context);
         server = Sockets.server(vertx, host, settings.port, settings.tls, settings.logonTimeout);
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=binary_not_connected reason={}", ex.toString()));

@@ -78,12 +78,12 @@ public final class Subscriptions {
                         listeners.forEach(connection -> connection.account().warn(lateness)));
     }
 
-    void onMessage(final WebSocketConnection connection, final ClientMessage message) {
+    void onMessage(final WebSocketConnection connection, final ClientMessage message, final long notBeforeMs) {
         switch (message.kind()) {
             case PING -> connection.send(pong(connection, message));
             case HEARTBEAT ->
                 connection.send(response("heartbeat", message.id()).put("time", Times.now()));
-            case AUTH -> authenticate(connection, message);
+            case AUTH -> authenticate(connection, message, notBeforeMs);
             case LOGOUT -> logOut(connection, message);
             case SUBSCRIBE -> subscribe(connection, message);
             case UNSUBSCRIBE -> unsubscribe(connection, message);
@@ -128,7 +128,8 @@ public final class Subscriptions {
         });
     }
 
-    private void authenticate(final WebSocketConnection connection, final ClientMessage message) {
+    private void authenticate(
+            final WebSocketConnection connection, final ClientMessage message, final long notBeforeMs) {
         if (connection.account().isOpen()) {
             throw new ApiException(409, "ALREADY_SUBSCRIBED", "unsubscribe from the channel account first");
         }
@@ -155,14 +156,18 @@ public final class Subscriptions {
             throw ClientTime.stale("timestamp", nowMs);
         }
         if (message.cancelOnDisconnect() != null) {
-            openLogical(connection, message, caller);
+            openLogical(connection, message, caller, notBeforeMs);
             return;
         }
         connection.caller(caller);
         connection.send(authenticated(caller, message));
     }
 
-    private void openLogical(final WebSocketConnection connection, final ClientMessage message, final Caller caller) {
+    private void openLogical(
+            final WebSocketConnection connection,
+            final ClientMessage message,
+            final Caller caller,
+            final long notBeforeMs) {
         if (!caller.mayTrade()) {
             throw new ApiException(403, "NOT_PERMITTED", "this API key cannot trade, so it has no orders to cancel");
         }
@@ -171,7 +176,7 @@ public final class Subscriptions {
                 caller,
                 requested.connectionId() == 0 ? logicalConnections.newId() : requested.connectionId(),
                 TimeUnit.MILLISECONDS.toNanos(requested.graceMs()),
-                0);
+                logicalConnections.tokenOfTakeover(notBeforeMs, connection.connectedNs()));
         connection.caller(caller);
         logicalConnections.open(connection, logical, Vertx.currentContext(), (error, resumed) -> {
             if (error != null) {

@@ -30,6 +30,7 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
 
     private final String id;
     private final String address;
+    private final long connectedNs = System.nanoTime();
     private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
     private final AccountQueue account = new AccountQueue(this);
     private Caller caller;
@@ -50,6 +51,10 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
 
     String id() {
         return id;
+    }
+
+    long connectedNs() {
+        return connectedNs;
     }
 
     /** Returns the client's IP address. */

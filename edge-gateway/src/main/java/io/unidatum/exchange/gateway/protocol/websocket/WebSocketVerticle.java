@@ -296,7 +296,7 @@ public final class WebSocketVerticle extends VerticleBase {
             if (order != null) {
                 orders.onMessage(connection, order, json, id, notBeforeMs);
             } else if (!isCharged || connection.admitMessage()) {
-                subscriptions.onMessage(connection, ClientMessage.of(json));
+                subscriptions.onMessage(connection, ClientMessage.of(json), notBeforeMs);
             }
         } catch (final ApiException ex) {
             connection.sendError(ex.error(), id);

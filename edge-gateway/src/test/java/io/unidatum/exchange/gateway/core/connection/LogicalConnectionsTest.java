@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.vertx.core.Context;
@@ -41,6 +42,7 @@ class LogicalConnectionsTest {
     private final Gateway other = new Gateway();
     private long timeS = 1_795_000_000L;
     private int refusals;
+    private boolean isFencing;
 
     @Test
     void shouldLetAClientReconnectAtAnyGateway() {
@@ -87,6 +89,24 @@ class LogicalConnectionsTest {
         assertThat(standby.heard).containsExactly("opened");
         assertThat(reconnected.heard).containsExactly("opened", "CONNECTION_SUPERSEDED");
         assertHolder(standby, OPEN);
+    }
+
+    @Test
+    void shouldNotLetATakeoverThatWaitedInAPausedGatewayDisplaceALaterOne() {
+        isFencing = true;
+        timeS += 2;
+        final Socket live = other.open(0);
+        timeS++;
+
+        final Socket stale = one.open(one.connections.tokenOfTakeover(TimeUnit.SECONDS.toNanos(3)));
+        one.connections.onSocketClosed(stale, LOOP);
+        one.connections.onTimer(LOOP);
+
+        assertThat(stale.heard).containsExactly("CONNECTION_SUPERSEDED");
+        assertHolder(live, OPEN);
+        timeS += 5;
+        assertThat(one.open(one.connections.tokenOfTakeover(TimeUnit.SECONDS.toNanos(3))).heard)
+                .containsExactly("opened");
     }
 
     @Test
@@ -144,7 +164,10 @@ class LogicalConnectionsTest {
             refusals--;
             return CompletableFuture.failedFuture(ApiError.unavailable("OVERLOADED", "scripted"));
         }
-        if (state != OPEN && latest().sessionId() != sessionId) {
+        final boolean isFenced = isFencing
+                && !journal.isEmpty()
+                && SessionIds.isFencedBy(sessionId, SessionIds.tokenOf(latest().sessionId()));
+        if (isFenced || state != OPEN && latest().sessionId() != sessionId) {
             return CompletableFuture.failedFuture(ApiError.badRequest("UNKNOWN_CONNECTION", "scripted"));
         }
         journal.add(new ConnectionView(ACCOUNT, ID, sessionId, 0, 0, state, journal.size() + 1));

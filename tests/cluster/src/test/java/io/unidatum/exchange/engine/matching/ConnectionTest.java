@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.EventTexts;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -78,6 +80,21 @@ class ConnectionTest {
         assertThat(set(ALICE, 7, 1, 0, LOST).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
         assertThat(set(ALICE, 7, 1, 0, CLOSED).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
         assertThat(exchange.machine.openOrderCount()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepASessionWithAnOlderTokenFromTakingAConnectionBack() {
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.DEADLINES)));
+        final long stale = SessionIds.of(99, true, 1);
+        connect(ALICE, 7, SessionIds.of(100, false, 2), 0);
+        order(ALICE, 7, "90");
+
+        assertThat(set(ALICE, 7, stale, 0, OPEN).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
+        assertThat(set(ALICE, 7, stale, 0, LOST).reason()).isEqualTo(RejectReason.UNKNOWN_CONNECTION);
+
+        assertThat(exchange.machine.openOrderCount()).isEqualTo(1);
+        connect(ALICE, 7, SessionIds.of(100, true, 3), 0);
+        connect(ALICE, 7, SessionIds.of(98, false, 4), 0);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -173,6 +174,11 @@ final class ModelAccounts {
         final ModelConnection present = account.connections.get(command.connectionId);
         if (wanted == ConnectionState.OPEN) {
             Rejected.when(d.gracePeriodNs() < 0 || d.gracePeriodNs() > MAX_GRACE, RejectReason.INVALID_DURATION);
+            Rejected.when(
+                    state.encodingVersion >= 12
+                            && present != null
+                            && SessionIds.isFencedBy(d.sessionId(), SessionIds.tokenOf(present.sessionId)),
+                    RejectReason.UNKNOWN_CONNECTION);
             Rejected.when(
                     present == null && account.connections.size() >= MAX_CONNECTIONS,
                     RejectReason.TOO_MANY_CONNECTIONS);
