@@ -57,6 +57,7 @@ final class JournalBatch {
             "new_stop_price");
     final CopyRows reductions = new CopyRows(
             "order_reductions", "sequence", "order_id", "account_id", "quantity", "leaves", "reduced_at", "reason");
+    final CopyRows firstPrices = new CopyRows("order_first_prices", "order_id", "price", "stop_price");
     final CopyRows auctions = new CopyRows(
             "auctions",
             "sequence",
@@ -108,6 +109,7 @@ final class JournalBatch {
         trades.clear();
         amendments.clear();
         reductions.clear();
+        firstPrices.clear();
         auctions.clear();
         deposits.clear();
         audit.clear();
@@ -182,6 +184,7 @@ final class JournalBatch {
                 + candles.size()
                 + amendments.size()
                 + reductions.size()
+                + firstPrices.size()
                 + auctions.size()
                 + deposits.size()
                 + audit.size()
@@ -229,12 +232,13 @@ final class JournalBatch {
     }
 
     /**
-     * Writes the append-only rows: amendments, reductions, auctions, deposits, audit and state hashes.
+     * Writes the append-only rows: amendments, reductions, first prices, auctions, deposits, audit and state hashes.
      */
     void writeRecords(final Connection connection) throws SQLException {
         final PGConnection postgres = connection.unwrap(PGConnection.class);
         amendments.copyTo(postgres);
         reductions.copyTo(postgres);
+        firstPrices.copyTo(postgres);
         auctions.copyTo(postgres);
         deposits.copyTo(postgres);
         audit.copyTo(postgres);

@@ -115,6 +115,13 @@ final class OrderTranslator {
                     + ", which was not accepted in the same command: the journal is damaged.");
         }
         row.accepted = OrderSpecCodec.withSpecialTerms(row.accepted, event);
+        if (event.stopPrice() != 0) {
+            batch.firstPrices
+                    .row()
+                    .putLong(event.orderId())
+                    .putLong(row.accepted.price())
+                    .putLong(event.stopPrice());
+        }
     }
 
     void onTriggered(

@@ -7,33 +7,40 @@ import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderState;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.OrderType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** Reconstructs the past states of an order by applying stored steps to its initial state. Not thread safe. */
 final class OrderAsOf {
     private final OrderRecord latest;
+    private final long triggeredPrice;
     private long price;
+    private long stopPrice;
     private long quantity;
     private long filled;
     private long notional;
     private long fee;
-
-    /**
-     * True from acceptance until the trigger step. Timestamps cannot separate the two if an order triggers on arrival.
-     */
-    private boolean isNew;
-
+    private boolean isTriggered;
     private boolean isPending;
 
-    /** Starts from a row that holds the order's state before the first step. */
-    OrderAsOf(final OrderRecord latest, final ResultSet row) throws SQLException {
+    /**
+     * Starts from a row that holds the order's state before the first step.
+     *
+     * @param wasTriggered whether the order's trigger had fired by then.
+     */
+    OrderAsOf(final OrderRecord latest, final ResultSet row, final boolean wasTriggered) throws SQLException {
         this.latest = latest;
-        price = row.getLong("begin_price");
+        // A trigger changes prices without an amendment, so later rows do not show what they were before it.
+        final boolean awaitsTrigger = !wasTriggered && latest.state().triggeredNs() != 0;
+        price = row.getLong(awaitsTrigger ? "waiting_price" : "begin_price");
+        triggeredPrice = row.getLong("triggered_price");
+        stopPrice = row.getLong("begin_stop_price");
         quantity = row.getLong("begin_quantity");
         filled = row.getLong("begin_filled");
         notional = row.getLong("begin_notional");
         fee = row.getLong("begin_fee");
+        isTriggered = wasTriggered;
         isPending = latest.state().pending() || latest.list().isExit(latest.orderId()) && !row.getBoolean("was_woken");
     }
 
@@ -41,14 +48,22 @@ final class OrderAsOf {
     Execution apply(final OrderStep step) {
         final Kind kind = advance(step);
         final Fill fill = step instanceof OrderStep.Filled trade ? fill(trade) : null;
-        final OrderSpec spec =
-                latest.spec().toBuilder().price(price).quantity(quantity).build();
+        final OrderSpec spec = latest.spec().toBuilder()
+                .price(price)
+                .stopPrice(stopPrice())
+                .quantity(quantity)
+                .build();
         return new Execution(kind, latest.at(spec, state(step)), fill, step.sequence(), step.timeNs());
+    }
+
+    /** A trailing stop moves without events until it fires, and stays there. */
+    private long stopPrice() {
+        final OrderSpec last = latest.spec();
+        return isTriggered && last.type() == OrderType.TRAILING_STOP ? last.stopPrice() : stopPrice;
     }
 
     private Kind advance(final OrderStep step) {
         if (step instanceof OrderStep.Accepted) {
-            isNew = true;
             return Kind.NEW;
         }
         if (step instanceof OrderStep.Filled trade) {
@@ -61,6 +76,7 @@ final class OrderAsOf {
             final boolean activates = isPending && !amendment.priorityKept();
             isPending &= !activates;
             price = amendment.price();
+            stopPrice = amendment.stopPrice() == 0 ? stopPrice : amendment.stopPrice();
             quantity = amendment.quantity();
             return activates ? Kind.TRIGGERED : Kind.REPLACED;
         }
@@ -69,8 +85,8 @@ final class OrderAsOf {
             return Kind.RESTATED;
         }
         if (step instanceof OrderStep.Triggered) {
-            isNew = false;
-            price = latest.price();
+            isTriggered = true;
+            price = triggeredPrice;
             return Kind.TRIGGERED;
         }
         return latest.status() == OrderStatus.EXPIRED ? Kind.EXPIRED : Kind.CANCELLED;
@@ -94,14 +110,12 @@ final class OrderAsOf {
     }
 
     private OrderState state(final OrderStep step) {
-        final long triggeredNs = latest.state().triggeredNs();
-        final boolean wasTriggered = !isNew && triggeredNs != 0 && triggeredNs <= step.timeNs();
         final OrderState.Builder state = OrderState.builder()
                 .filledQuantity(filled)
                 .filledNotional(notional)
                 .fee(fee)
-                .waiting(OrderTypes.isConditional(latest.type()) && !wasTriggered)
-                .triggeredNs(wasTriggered ? triggeredNs : 0)
+                .waiting(OrderTypes.isConditional(latest.type()) && !isTriggered)
+                .triggeredNs(isTriggered ? latest.state().triggeredNs() : 0)
                 .pending(isPending)
                 .sequence(step.sequence())
                 .updatedNs(step.timeNs());

@@ -26,8 +26,10 @@ sealed interface OrderStep {
             boolean auction)
             implements OrderStep {}
 
-    /** The order got a new price and total quantity. An exit that loses its priority is activated by that. */
-    record Amended(Header header, long price, long quantity, boolean priorityKept) implements OrderStep {}
+    /** The order got a new price and total quantity. An exit that loses its priority is activated by that. The stop
+     * price is 0 if it is unchanged. */
+    record Amended(Header header, long price, long quantity, long stopPrice, boolean priorityKept)
+            implements OrderStep {}
 
     /** The exchange took a quantity off the order, which stays open. */
     record Reduced(Header header, long quantity) implements OrderStep {}

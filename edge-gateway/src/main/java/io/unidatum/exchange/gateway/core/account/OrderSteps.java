@@ -161,7 +161,12 @@ record OrderSteps(List<OrderStep> steps, long until) {
                         kind == MAKER,
                         rows.getBoolean("flag"));
             case AMENDED ->
-                new OrderStep.Amended(header, rows.getLong("price"), rows.getLong("quantity"), rows.getBoolean("flag"));
+                new OrderStep.Amended(
+                        header,
+                        rows.getLong("price"),
+                        rows.getLong("quantity"),
+                        rows.getLong("notional"),
+                        rows.getBoolean("flag"));
             case REDUCED -> new OrderStep.Reduced(header, rows.getLong("quantity"));
             case STATUS_CHANGED ->
                 rows.getBoolean("flag") ? new OrderStep.Triggered(header) : new OrderStep.Ended(header);

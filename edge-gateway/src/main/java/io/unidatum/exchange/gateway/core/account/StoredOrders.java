@@ -1,31 +1,47 @@
 package io.unidatum.exchange.gateway.core.account;
 
 import io.unidatum.exchange.gateway.core.history.BoundQuery;
+import io.unidatum.exchange.gateway.core.history.LedgerSchema;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Reconstructs the state of orders after each stored event. The tables hold only an order's latest state plus its
- * amendments, reductions and trades, from which its state at any sequence can be derived. Thread safe.
+ * first prices, amendments, reductions and trades, from which its state at any sequence can be derived. Thread safe.
  */
 final class StoredOrders {
-    /** Selects the state of orders at a sequence, or at their acceptance if that is later. */
+    /**
+     * Selects the state of orders at a sequence, or at their acceptance if that is later. Each order comes with the
+     * sequence of its trigger if that is among the steps. An order that was stored by an earlier release has no first
+     * prices, and gets the earliest that are known.
+     */
     private static final String INITIAL_STATES = """
             SELECT o.*,
               CASE WHEN before.sequence IS NOT NULL THEN before.quantity - reduced.since_amended
                 WHEN after.sequence IS NOT NULL THEN after.quantity + reduced.until_amended
                 ELSE o.quantity + reduced.until_amended END AS begin_quantity,
-              coalesce(before.price, after.price, o.price) AS begin_price,
+              coalesce(after.price, o.price) AS begin_price,
+              coalesce(before.price, first.price, after.price, o.price) AS waiting_price,
+              CASE WHEN wanted.trigger_sequence > 0 THEN coalesce((SELECT old_price FROM order_amendments
+                WHERE order_id = o.order_id AND sequence > wanted.trigger_sequence ORDER BY sequence LIMIT 1), o.price)
+                END AS triggered_price,
+              CASE WHEN o.stop_price > 0 THEN coalesce((SELECT new_stop_price FROM order_amendments
+                WHERE order_id = o.order_id AND sequence <= before.sequence AND new_stop_price > 0
+                ORDER BY sequence DESC LIMIT 1), first.stop_price, o.stop_price) END AS begin_stop_price,
               EXISTS (SELECT FROM order_amendments
                 WHERE order_id = o.order_id AND sequence <= before.sequence AND NOT priority_kept) AS was_woken,
               filled.quantity AS begin_filled, filled.notional AS begin_notional, filled.fee AS begin_fee
             FROM (SELECT $columns, accepted_sequence FROM orders WHERE order_id = ANY (?)) o
+            JOIN unnest(?, ?) AS wanted (order_id, trigger_sequence) ON wanted.order_id = o.order_id
+            LEFT JOIN LATERAL (
+              SELECT price, stop_price FROM $first WHERE order_id = o.order_id LIMIT 1) first ON true
             LEFT JOIN LATERAL (
               SELECT sequence, new_price AS price, new_quantity AS quantity FROM order_amendments
               WHERE order_id = o.order_id AND sequence <= ? ORDER BY sequence DESC LIMIT 1) before ON true
@@ -50,6 +66,14 @@ final class StoredOrders {
                 WHERE taker_order_id = o.order_id AND sequence <= ?) fills) filled
             """.replace("$columns", OrderRows.COLUMNS);
 
+    /** Stands in for the table until the ledger adapter has been upgraded. */
+    private static final String NO_FIRST_PRICES =
+            "(SELECT 0::bigint AS order_id, 0::bigint AS price, 0::bigint AS stop_price WHERE false) none";
+
+    private static final String IS_TRIGGERED_LATER = """
+            SELECT sequence FROM status_heads
+            WHERE account_id = ? AND sequence > ? AND sequence <= ? AND order_id = ? AND status = 1 LIMIT 1""";
+
     private static final int SEQUENCES = 6;
 
     private final OrderRows rows;
@@ -67,21 +91,55 @@ final class StoredOrders {
      */
     List<Execution> replay(final Connection connection, final List<OrderStep> steps, final long after)
             throws SQLException {
-        final List<Execution> executions = new ArrayList<>(steps.size());
         if (steps.isEmpty()) {
-            return executions;
+            return List.of();
         }
+        final List<OrderStep> sorted =
+                steps.stream().sorted(OrderStep.IN_SEQUENCE).toList();
+        final Map<Long, OrderStep> firstSteps = new HashMap<>();
+        final Map<Long, Long> triggers = new HashMap<>();
+        for (final OrderStep step : sorted) {
+            firstSteps.putIfAbsent(step.orderId(), step);
+            triggers.merge(step.orderId(), step instanceof OrderStep.Triggered ? step.sequence() : 0, Math::max);
+        }
+
         final Map<Long, OrderAsOf> orders = new HashMap<>();
-        final Object[] ids = steps.stream().map(OrderStep::orderId).distinct().toArray();
-        final BoundQuery query =
-                new BoundQuery(connection, INITIAL_STATES).with(connection.createArrayOf("bigint", ids));
+        initialStates(connection, triggers, after).each(row -> {
+            final OrderRecord latest = rows.order(row, List.of());
+            final boolean wasTriggered = triggers.get(latest.orderId()) == 0
+                    && isTriggeredBefore(connection, latest, firstSteps.get(latest.orderId()));
+            orders.put(latest.orderId(), new OrderAsOf(latest, row, wasTriggered));
+        });
+        return sorted.stream()
+                .map(step -> orders.get(step.orderId()).apply(step))
+                .toList();
+    }
+
+    private static BoundQuery initialStates(
+            final Connection connection, final Map<Long, Long> triggers, final long after) throws SQLException {
+        final String first = LedgerSchema.hasFirstPrices(connection) ? "order_first_prices" : NO_FIRST_PRICES;
+        final Array ids = connection.createArrayOf("bigint", triggers.keySet().toArray());
+        final BoundQuery query = new BoundQuery(connection, INITIAL_STATES.replace("$first", first))
+                .with(
+                        ids,
+                        ids,
+                        connection.createArrayOf("bigint", triggers.values().toArray()));
         for (int i = 0; i < SEQUENCES; i++) {
             query.with(after);
         }
-        query.each(row -> orders.put(row.getLong("order_id"), new OrderAsOf(rows.order(row, List.of()), row)));
-        steps.stream()
-                .sorted(OrderStep.IN_SEQUENCE)
-                .forEach(step -> executions.add(orders.get(step.orderId()).apply(step)));
-        return executions;
+        return query;
+    }
+
+    /** All events of a command have the same time, so only the sequences can order a trigger and a step of one time. */
+    private static boolean isTriggeredBefore(
+            final Connection connection, final OrderRecord latest, final OrderStep step) throws SQLException {
+        final long triggeredNs = latest.state().triggeredNs();
+        if (triggeredNs != step.timeNs()) {
+            return triggeredNs != 0 && triggeredNs < step.timeNs();
+        }
+        return new BoundQuery(connection, IS_TRIGGERED_LATER)
+                .with(latest.account(), step.sequence(), latest.sequence(), latest.orderId())
+                .list(row -> true)
+                .isEmpty();
     }
 }

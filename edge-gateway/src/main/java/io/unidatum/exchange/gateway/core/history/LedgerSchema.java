@@ -5,11 +5,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Detects schema features that may not exist yet while an upgrade is in progress. Stateless. */
-final class LedgerSchema {
+public final class LedgerSchema {
     private LedgerSchema() {}
 
     static boolean hasArchive(final Connection connection) throws SQLException {
         return new BoundQuery(connection, "SELECT to_regclass('archive_periods') IS NOT NULL")
+                .first(row -> row.getBoolean(1), false);
+    }
+
+    public static boolean hasFirstPrices(final Connection connection) throws SQLException {
+        return new BoundQuery(connection, "SELECT to_regclass('order_first_prices') IS NOT NULL")
                 .first(row -> row.getBoolean(1), false);
     }
 

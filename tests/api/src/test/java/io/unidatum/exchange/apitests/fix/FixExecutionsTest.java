@@ -75,6 +75,65 @@ class FixExecutionsTest {
         }
     }
 
+    @Test
+    void shouldReplayStopsWithThePricesThatTheyHadAtTheTime() {
+        final Set<Long> owner = Set.of(51011L);
+        try (FollowedAccounts accounts =
+                        new FollowedAccounts(SANDBOX.exchange().cluster(), SANDBOX.books(), List.of(DEC_USD));
+                FollowedAccounts.Told live = accounts.follow(owner, 0)) {
+            cancelAll();
+            tradeAt(100);
+            final String limit = stop("buy", "\"type\":\"stop_limit\",\"price\":98,\"stop_price\":103");
+            final String market = stop("buy", "\"type\":\"stop\",\"stop_price\":110");
+            final String trailing = stop("sell", "\"type\":\"trailing_stop\",\"trailing_offset\":3");
+            amend(limit, "\"stop_price\":101");
+            tradeAt(101);
+            amend(trailing, "\"quantity\":3");
+            tradeAt(102);
+            order(51013, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":97");
+            order(51012, "sell", "\"type\":\"limit\",\"quantity\":1,\"price\":98");
+            // This amendment and the trigger that it causes have the same time.
+            amend(market, "\"stop_price\":90");
+            amend(stop("buy", "\"type\":\"stop_limit\",\"price\":80,\"stop_price\":90"), "\"price\":79");
+            final long lastOrder = Long.parseLong(stop("buy", "\"type\":\"stop\",\"stop_price\":200"));
+            await().until(() -> live.hasOrder(lastOrder));
+            final List<AccountChange> changes = live.changes();
+            final List<String> texts = FollowedAccounts.Told.texts(changes);
+
+            for (int known = 0; known < changes.size(); known++) {
+                try (FollowedAccounts.Told stored = accounts.follow(
+                        owner, known == 0 ? 0 : changes.get(known - 1).position())) {
+                    await().until(() -> stored.hasOrder(lastOrder));
+                    assertThat(FollowedAccounts.Told.texts(stored.changes()))
+                            .containsExactlyElementsOf(texts.subList(known, texts.size()));
+                }
+            }
+        } finally {
+            cancelAll();
+        }
+    }
+
+    private static void cancelAll() {
+        for (long account = 51001; account <= 51013; account++) {
+            rest.as(account).delete("/api/v1/orders?all=true");
+        }
+    }
+
+    private static void tradeAt(final int price) {
+        rest.as(51012).order("sell", "1", Integer.toString(price));
+        assertThat(rest.as(51013).order("buy", "1", Integer.toString(price)).text("status"))
+                .isEqualTo("filled");
+    }
+
+    private static String stop(final String side, final String terms) {
+        return order(51011, side, "\"quantity\":2," + terms).text("order_id");
+    }
+
+    private static void amend(final String orderId, final String terms) {
+        final RestClient.Response response = rest.as(51011).put("/api/v1/orders/" + orderId, "{" + terms + "}");
+        assertThat(response.status()).as("%s", response.json()).isEqualTo(200);
+    }
+
     /** Makes trades of every kind while a listener subscribes and unsubscribes. Returns the id of the last order. */
     private static long trade(final FollowedAccounts accounts) {
         try (RandomTrading trading = RandomTrading.begin(rest, SANDBOX.firstAccount(), 11)) {

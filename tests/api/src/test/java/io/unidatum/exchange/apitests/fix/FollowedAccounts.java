@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelAgent;
 import io.unidatum.exchange.gateway.protocol.fix.message.ReportWriter;
@@ -98,10 +99,17 @@ final class FollowedAccounts implements AutoCloseable {
         static List<String> texts(final List<AccountChange> changes) {
             return changes.stream()
                     .map(change -> change instanceof Execution execution
-                            ? ReportWriter.of(execution).toString().replace('\u0001', '|')
+                            ? ReportWriter.of(execution).toString().replace('\u0001', '|') + termsOf(execution)
                             // PostgreSQL stores times with microsecond precision.
                             : change.toString().replaceFirst("[0-9]{3}]$", "]"))
                     .toList();
+        }
+
+        /** Returns what FIX does not report, or reports only for some orders. */
+        private static String termsOf(final Execution execution) {
+            final OrderRecord order = execution.order();
+            return order.spec().toBuilder().expireTime(0).build() + " triggered at "
+                    + TimeUnit.NANOSECONDS.toMicros(order.state().triggeredNs());
         }
 
         @Override
