@@ -59,7 +59,9 @@ final class FixPorts {
                         ctx.neighbours.postgresUser,
                         ctx.neighbours.postgresPassword,
                         "edge-gateway-fix"),
+                ctx.fix,
                 ctx.nanoClock,
+                core.entry()::clusterTimeNs,
                 () -> views.readModel().journalEnd().thenApply(AccountChange::positionAfter)));
         final FixVerticle.Parts shared = new FixVerticle.Parts(
                 sessions,

@@ -24,8 +24,16 @@ final class AliasDatabase implements AutoCloseable {
     private static final int MAX_DELETES = 1_000;
 
     private static final String WRITE = """
+            WITH news AS (
+              SELECT *, order_id = 0 AND client_order_id = '' AS is_withdrawn
+              FROM unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::text[])
+                AS n (account_id, kind, name, given_ns, order_id, client_order_id)
+            ), withdrawn AS (
+              DELETE FROM fix.alias a USING news n WHERE is_withdrawn
+                AND (a.account_id, a.kind, a.name, a.given_ns) = (n.account_id, n.kind, n.name, n.given_ns)
+            )
             INSERT INTO fix.alias (account_id, kind, name, given_ns, order_id, client_order_id)
-            SELECT * FROM unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::text[])
+            SELECT account_id, kind, name, given_ns, order_id, client_order_id FROM news WHERE NOT is_withdrawn
             ON CONFLICT (account_id, kind, name, given_ns)
             DO UPDATE SET order_id = excluded.order_id, client_order_id = excluded.client_order_id""";
 
@@ -42,6 +50,31 @@ final class AliasDatabase implements AutoCloseable {
               SELECT ctid FROM fix.alias a
               WHERE given_ns < ? AND NOT EXISTS (SELECT FROM orders o WHERE o.order_id = a.order_id) LIMIT ?))""";
 
+    private static final String FIRMS = """
+            SELECT firm || ARRAY(SELECT account_id FROM accounts WHERE master_account = firm)
+            FROM (SELECT DISTINCT coalesce(master_account, account_id) AS firm
+              FROM unnest(?::bigint[]) AS a (account_id) LEFT JOIN accounts USING (account_id)) firms""";
+
+    private static final String NEWEST_EXCESS =
+            "SELECT given_ns FROM fix.alias WHERE account_id = ANY (?) ORDER BY given_ns DESC OFFSET ? LIMIT 1";
+
+    /** The newest alias of an open order is the name under which its owner knows it. */
+    private static final String IN_USE = """
+            SELECT given_ns FROM (
+              SELECT order_id, max(given_ns) AS given_ns FROM fix.alias
+              WHERE account_id = ANY (?) AND kind <> 'CANCEL' GROUP BY order_id, kind) newest
+            WHERE given_ns <= ?
+              AND EXISTS (SELECT FROM orders o WHERE o.order_id = newest.order_id AND status IN (1, 2))""";
+
+    private static final String DELETE_EXCESS = """
+            DELETE FROM fix.alias WHERE ctid = ANY (ARRAY(
+              SELECT ctid FROM fix.alias
+              WHERE account_id = ANY (?) AND given_ns <= ? AND given_ns NOT IN (SELECT unnest(?::bigint[]))
+              LIMIT ?))""";
+
+    /** Replaces the pool's short timeout, which is meant for clients' requests. */
+    private static final int CLEANING_TIMEOUT_MS = 300_000;
+
     private final DataSource direct;
     private final HikariDataSource pool;
 
@@ -50,7 +83,8 @@ final class AliasDatabase implements AutoCloseable {
         this.pool = new PoolBuilder("aliases", direct, connections).build();
     }
 
-    /** Stores aliases in one statement. Of several versions of an alias, the last one wins. */
+    /** Stores aliases in one statement. Of several versions of an alias, the last one wins. A withdrawn one is
+     * deleted. */
     void write(final List<Alias> versions) throws SQLException {
         final Map<Alias, Alias> latest = new HashMap<>();
         versions.forEach(alias -> latest.put(alias.naming(Alias.NO_ORDER), alias));
@@ -108,6 +142,31 @@ final class AliasDatabase implements AutoCloseable {
                     return;
                 }
             }
+        }
+    }
+
+    /** Deletes the oldest aliases of those of the accounts' firms that have too many. */
+    void deleteExcess(final Collection<Long> accounts, final int maxPerFirm) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            connection.setNetworkTimeout(Runnable::run, CLEANING_TIMEOUT_MS);
+            final Object ids = accounts.toArray(Long[]::new);
+            for (final Object firm :
+                    Sql.list(connection, FIRMS, row -> row.getArray(1).getArray(), ids)) {
+                final long untilNs = Sql.number(connection, NEWEST_EXCESS, firm, maxPerFirm);
+                if (untilNs > 0) {
+                    deleteUntil(connection, firm, untilNs);
+                }
+            }
+        }
+    }
+
+    private static void deleteUntil(final Connection connection, final Object accounts, final long untilNs)
+            throws SQLException {
+        final Long[] kept = Sql.list(connection, IN_USE, row -> row.getLong(1), accounts, untilNs)
+                .toArray(Long[]::new);
+        int deleted = ROWS_PER_DELETE;
+        for (int i = 0; i < MAX_DELETES && deleted == ROWS_PER_DELETE; i++) {
+            deleted = Sql.change(connection, DELETE_EXCESS, accounts, untilNs, kept, ROWS_PER_DELETE);
         }
     }
 

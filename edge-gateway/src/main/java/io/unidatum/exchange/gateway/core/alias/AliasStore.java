@@ -4,12 +4,15 @@ import io.unidatum.exchange.runtime.Daemons;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +30,17 @@ final class AliasStore implements AutoCloseable {
     private static final int MAX_BATCH = 1_000;
     private static final int MAX_ATTEMPTS = 600;
     private static final long PAUSE_MS = 500;
-    private static final long CLEANING_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long CLEANING_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final int MAX_PER_FIRM = 1_000_000;
 
     private final BlockingQueue<Write> queue = new ArrayBlockingQueue<>(MAX_WRITES);
     private final ThreadPoolExecutor readers = Daemons.pool("alias-readers", READERS, MAX_READS);
     private final AliasDatabase database;
+
+    /** The accounts that have written aliases since the last cleaning. No other firm's can have grown. */
+    private final Set<Long> active = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean isCleaning = new AtomicBoolean();
     private final Thread writer;
     private volatile boolean isFailing;
     private volatile boolean isClosing;
@@ -111,6 +120,7 @@ final class AliasStore implements AutoCloseable {
 
     private void store(final List<Write> batch) throws InterruptedException {
         final List<Alias> aliases = batch.stream().map(Write::alias).toList();
+        aliases.forEach(alias -> active.add(alias.key().account()));
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             tryWrite(aliases);
             batch.forEach(write -> write.done().complete(null));
@@ -147,10 +157,19 @@ final class AliasStore implements AutoCloseable {
     }
 
     private void clean() {
+        // A second cleaning would occupy the other reader too.
+        if (!isCleaning.compareAndSet(false, true)) {
+            return;
+        }
+        final Set<Long> accounts = Set.copyOf(active);
+        active.removeAll(accounts);
         try {
+            database.deleteExcess(accounts, MAX_PER_FIRM);
             database.deleteArchived();
         } catch (final SQLException | RuntimeException ex) {
             LOGGER.warn("event=alias_cleaning_failed reason={}", ex.toString());
+        } finally {
+            isCleaning.set(false);
         }
     }
 }

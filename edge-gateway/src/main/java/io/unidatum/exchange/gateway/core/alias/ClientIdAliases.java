@@ -18,7 +18,8 @@ import javax.sql.DataSource;
 
 /**
  * Resolves the client ids that the cluster does not store, such as the new id of an amended order. An alias works at
- * once in this gateway, and in all others once PostgreSQL has it. It lasts until its order is archived.
+ * once in this gateway, and in all others once PostgreSQL has it. It lasts until its order is archived, or its
+ * firm has a million newer ones.
  *
  * <p>A name that was used more than once means its open order, or else the order that got it last. Thread safe.
  */
@@ -72,18 +73,21 @@ public final class ClientIdAliases implements AutoCloseable {
      *     is sent after that cannot take effect under a name that dies with this gateway.
      */
     public CompletableFuture<Void> assign(final Alias alias, final OrderRef order) {
-        final Alias assigned = alias.naming(order);
-        final boolean fits = AliasStore.fits(alias.key().name()) && AliasStore.fits(order.clientOrderId());
-        return fits && recent.put(assigned) && store != null
-                ? store.write(assigned).completeOnTimeout(null, WRITE_WAIT_MS, TimeUnit.MILLISECONDS)
+        return remember(alias, order) && store != null
+                ? store.write(alias.naming(order)).completeOnTimeout(null, WRITE_WAIT_MS, TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Ends an alias whose request was refused. Completes as {@link #assign} does. */
+    /** Like {@link #assign}, but stores nothing. Returns whether it has changed the alias. */
+    public boolean remember(final Alias alias, final OrderRef order) {
+        return AliasStore.fits(alias.key().name())
+                && AliasStore.fits(order.clientOrderId())
+                && recent.put(alias.naming(order));
+    }
+
+    /** Deletes an alias whose request was refused. Completes as {@link #assign} does. */
     public CompletableFuture<Void> withdraw(final Alias alias) {
-        final boolean isAssigned =
-                recent.find(alias.key()).stream().anyMatch(other -> other.givenNs() == alias.givenNs());
-        return isAssigned ? assign(alias, Alias.NO_ORDER) : CompletableFuture.completedFuture(null);
+        return assign(alias, Alias.NO_ORDER);
     }
 
     /** Returns the order to which this gateway last gave a name, or null. Its id is 0 while the request is pending. */

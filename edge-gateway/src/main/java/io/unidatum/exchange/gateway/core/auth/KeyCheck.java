@@ -94,6 +94,11 @@ public final class KeyCheck {
         return sessionAccounts.filter(other -> keys.firmOf(other) == firm).count() < FIRM_SESSIONS_FACTOR * perAccount;
     }
 
+    /** Returns the master account of a sub-account, and any other account itself. */
+    public long firmOf(final long account) {
+        return keys.firmOf(account);
+    }
+
     /** Whether the keys are up to date with the journal. If not, a key may be missing or stale. */
     public boolean isComplete() {
         return keys.isComplete();

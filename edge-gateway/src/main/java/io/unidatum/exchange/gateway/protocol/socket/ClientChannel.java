@@ -153,7 +153,7 @@ public final class ClientChannel {
      *
      * @param resume ends any suspension of reading. It runs on the connection's event loop.
      */
-    void readToEnd(final Runnable resume) {
+    public void readToEnd(final Runnable resume) {
         resumeReading = resume;
         channel.config().setAutoClose(false);
     }

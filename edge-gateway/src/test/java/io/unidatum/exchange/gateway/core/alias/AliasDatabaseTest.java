@@ -35,4 +35,29 @@ class AliasDatabaseTest {
             assertThat(database.find(KEY)).containsExactly(notYetInLedger, kept);
         }
     }
+
+    @Test
+    void shouldKeepOnlyAFirmsNewestAliasesAndThoseOfItsOpenOrders() throws SQLException {
+        try (AliasDatabase database = new AliasDatabase(postgres.connections(name), 1)) {
+            database.write(List.of(
+                    alias(7, "superseded", 1, 1),
+                    alias(7, "open", 2, 1),
+                    alias(8, "closed", 3, 2),
+                    alias(9, "other firm", 4, 3),
+                    alias(7, "newer", 5, 4),
+                    alias(8, "newest", 6, 5)));
+            postgres.execute(name, """
+                    CREATE TABLE orders AS SELECT * FROM (VALUES (1::bigint, 1), (2, 4)) AS o (order_id, status);
+                    CREATE TABLE accounts AS SELECT 8::bigint AS account_id, 7::bigint AS master_account""");
+
+            database.deleteExcess(List.of(8L, 9L), 2);
+
+            assertThat(postgres.query(name, "SELECT name FROM fix.alias"))
+                    .containsExactlyInAnyOrder("open", "other firm", "newer", "newest");
+        }
+    }
+
+    private static Alias alias(final long account, final String id, final long givenNs, final long orderId) {
+        return new Alias(new Alias.Key(account, Alias.Kind.ORDER, id), givenNs, OrderRef.of(orderId));
+    }
 }

@@ -12,14 +12,11 @@ import io.unidatum.exchange.apitests.fixtures.GatewayProcess;
 import io.unidatum.exchange.apitests.fixtures.RawFixClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
-import io.unidatum.exchange.gateway.core.orders.OrderEntry;
-import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -50,10 +47,8 @@ import quickfix.Message;
 class FixTakeoverTest {
     private static final long ACCOUNT = 1005;
     private static final int ORDERS = 400;
-    private static final String LOGONS_ARE_STORED =
-            "SELECT bool_and(next_in = 2) FROM fix.session WHERE comp_id IN ('HELD', 'UNREAD')";
 
-    /** Exceeds both the gateway's stall limit (10 s) and the client's heartbeat timeout (12 s). */
+    /** Exceeds the client's heartbeat timeout (12 s). */
     private static final Duration PAUSE = Duration.ofSeconds(14);
 
     @TempDir
@@ -179,36 +174,34 @@ class FixTakeoverTest {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    void shouldAskAgainForOrdersThatWaitedWhileTheGatewayStalled() throws Exception {
-        final String order = "11=w1|55=DECUSD|54=1|40=2|38=1|44=40|";
-        try (Connection blocker = DriverManager.getConnection(books.postgresUrl());
-                RawFixClient held = new RawFixClient(one.fixPort(), "HELD");
-                RawFixClient unread = new RawFixClient(one.fixPort(), "UNREAD");
+    void shouldExecuteTheCancelsButNotTheLateOrdersThatWaitedWhileTheGatewayStalled() throws Exception {
+        final String buy = "55=DECUSD|54=1|40=2|38=1|44=40|";
+        try (RawFixClient patient = new RawFixClient(one.fixPort(), "PATIENT");
+                RawFixClient hasty = new RawFixClient(one.fixPort(), "HASTY");
                 RawFixClient idle = new RawFixClient(one.fixPort(), "IDLE")) {
-            assertThat(held.logOn(1002)).contains("|35=A|");
-            assertThat(unread.logOn(1003)).contains("|35=A|");
-            assertThat(idle.logOn(1004)).contains("|35=A|");
-            await().until(() -> Sql.is(blocker, LOGONS_ARE_STORED));
-            blocker.setAutoCommit(false);
-            Sql.execute(blocker, "LOCK fix.session");
-            // An order waits for a commit only if the last one is no longer recent.
-            TimeUnit.SECONDS.sleep(1);
-            held.send("35=D|", order);
-            // The same event loop has read the order by the time that it has rejected a later connection's logon.
-            try (RawFixClient later = new RawFixClient(one.fixPort(), "LATER")) {
-                assertThat(later.logOn(0)).contains("|35=5|");
+            assertThat(List.of(patient.logOn(1002), hasty.logOn(1003), idle.logOn(1004)))
+                    .allMatch(response -> response.contains("|35=A|"));
+            for (final RawFixClient client : List.of(patient, hasty)) {
+                client.send("35=D|", "11=w1|" + buy);
+                assertThat(client.read("8")).contains("|150=0|");
             }
+            await().until(() -> List.of(openOrders(1002), openOrders(1003)).equals(List.of(1, 1)));
 
             one.suspend(PAUSE, () -> {
-                unread.send("35=D|", order);
+                for (final RawFixClient client : List.of(patient, hasty)) {
+                    client.send("35=D|", "25000=5000|11=w2|" + buy);
+                    client.send("35=F|", "11=w3|41=w1|");
+                }
+                try (RawFixClient moved = new RawFixClient(other.fixPort(), "HASTY")) {
+                    assertThat(moved.logOn(1003)).contains("|35=A|");
+                }
                 idle.send("35=0|", "");
             });
-            blocker.rollback();
 
-            assertThat(List.of(responseOf(held), responseOf(unread)))
-                    .allSatisfy(message -> assertThat(message).contains("|35=5|", "did not respond for too long"));
-            assertPlacedWhenResent("HELD", 1002, order);
-            assertPlacedWhenResent("UNREAD", 1003, order);
+            assertThat(List.of(patient.read("8"), patient.read("8")))
+                    .anyMatch(report -> report.contains("|11=w2|") && report.contains("|150=8|"))
+                    .anyMatch(report -> report.contains("|11=w3|") && report.contains("|150=4|"));
+            await().until(() -> openOrders(1002) + openOrders(1003) == 0);
             assertThat(idle.echo()).doesNotContain("|35=5|", "closed");
         }
     }
@@ -218,39 +211,28 @@ class FixTakeoverTest {
     void shouldNotTakeASessionBackForALogonThatWaitedWhileTheGatewayStalled() throws Exception {
         final List<RawFixClient> connections = new ArrayList<>();
         try {
-            one.suspend(PAUSE, () -> {
+            one.suspend(Duration.ofSeconds(3), () -> {
                 connections.add(new RawFixClient(one.fixPort(), "MOVED"));
                 connections.get(0).send("35=A|", "98=0|108=30|553=1004|141=Y|");
+                FixGateways.awaitLogons(other.fixPort(), 1001);
                 connections.add(new RawFixClient(other.fixPort(), "MOVED"));
                 assertThat(connections.get(1).logOn(1004)).contains("|35=A|");
             });
 
-            assertThat(connections.get(0).read()).isNull();
+            assertThat(connections.get(0).read()).contains("|35=5|", "a later Logon");
             assertThat(connections.get(1).echo()).doesNotContain("|35=5|", "closed");
         } finally {
             connections.forEach(RawFixClient::close);
         }
     }
 
-    /** Skips the notices with which a resumed gateway reports on its contact with the cluster. */
-    private static String responseOf(final RawFixClient client) {
-        String message = client.read();
-        while (message.contains("|35=B|")) {
-            message = client.read();
-        }
-        return message;
-    }
-
-    /** Resumes a session, whose second and last message was the order, at the other gateway. */
-    private static void assertPlacedWhenResent(final String name, final long account, final String order) {
-        try (RawFixClient client = new RawFixClient(other.fixPort(), name)) {
-            client.next(3);
-            assertThat(client.logOn(account, "")).contains("|35=A|");
-            assertThat(client.read("2")).contains("|7=2|");
-            client.next(2);
-            client.send("35=D|", "43=Y|122=" + RawFixClient.time(-1) + "|" + order);
-            assertThat(client.read("8")).contains("|11=w1|", "|150=0|");
-        }
+    private static int openOrders(final long account) {
+        return new RestClient(steady.restPort())
+                .as(account)
+                .get("/api/v1/orders?status=open")
+                .json()
+                .path("orders")
+                .size();
     }
 
     private static List<String> answered(final FixTrader trader) {
@@ -267,7 +249,7 @@ class FixTakeoverTest {
         assertThat(FixTrader.text(refusal, 58)).containsAnyOf("arrived too late", "was not sent");
         if (FixTrader.text(refusal, 58).contains("arrived too late")) {
             final LocalDateTime refused = refusal.getHeader().getUtcTimeStamp(52);
-            assertThat(Duration.between(sent, refused)).isGreaterThan(OrderEntry.DEDUPLICATION_WINDOW);
+            assertThat(Duration.between(sent, refused)).isGreaterThan(Duration.ofMillis(RequestTime.DEFAULT_WINDOW_MS));
         }
     }
 

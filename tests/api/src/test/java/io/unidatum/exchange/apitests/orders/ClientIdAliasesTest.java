@@ -121,6 +121,32 @@ class ClientIdAliasesTest {
     }
 
     @Test
+    void shouldStoreNoIdOfARejectedRequest() throws SQLException {
+        try (RawFixClient client = logOn(one, 73010);
+                Connection database =
+                        DriverManager.getConnection(SANDBOX.books().postgresUrl())) {
+            send(
+                    client,
+                    "D 11=a|" + BUY + "20|",
+                    "F 11=unknown-id|37=999999999|",
+                    "F 11=unknown-name|41=none|",
+                    "F 11=restricted|41=a|25002=2|",
+                    "G 11=unknown-replace|41=none|" + BUY + "21|",
+                    "G 11=off-tick|41=a|" + BUY + "20.000001|",
+                    "E 25014=list|" + PAIR.replace("38=1", "38=999999"));
+            assertThat(read(client, 7))
+                    .filteredOn(response -> response.startsWith("9"))
+                    .hasSize(5);
+            send(client, "G 11=b|41=a|" + BUY + "22|");
+            assertThat(read(client, 1)).containsExactly("8 b a 5");
+
+            await().untilAsserted(() -> assertThat(Sql.list(
+                            database, "SELECT name FROM fix.alias WHERE account_id = 73010", row -> row.getString(1)))
+                    .containsExactly("b"));
+        }
+    }
+
+    @Test
     void shouldNotGiveTheIdOfAnOpenOrderToAnother() {
         try (RawFixClient client = logOn(one, 73007)) {
             send(client, "D 11=a|" + BUY + "20|", "D 11=x|" + BUY + "20|", "G 11=b|41=a|" + BUY + "21|");

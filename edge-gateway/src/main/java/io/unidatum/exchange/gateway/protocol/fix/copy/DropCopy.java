@@ -11,11 +11,11 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixLogon;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
@@ -37,18 +37,20 @@ public final class DropCopy implements FixService {
     }
 
     @Override
+    public void check(final FixLogon logon) {
+        callersOf(logon);
+    }
+
+    @Override
     public void onLogon(final FixClient client) {
         final Map<Long, Caller> callers;
         final boolean wantsFunding = FixValues.isYes(client.logon(), Tags.FUNDING_EVENTS);
         final boolean withSubAccounts = FixValues.isYes(client.logon(), Tags.SUB_ACCOUNTS);
         try {
             callers = callersOf(client);
-
         } catch (final ApiException ex) {
+            // A key has changed since the check.
             client.logout(ex.error().message());
-            return;
-        } catch (final FieldNotFound ex) {
-            client.logout("field " + ex.field + " is missing");
             return;
         }
         followings.put(
@@ -82,11 +84,11 @@ public final class DropCopy implements FixService {
      * Authenticates all keys in the Logon and returns the callers by account. Each account needs its own key, and all
      * keys sign the same text.
      */
-    private static Map<Long, Caller> callersOf(final FixClient client) throws FieldNotFound {
+    private static Map<Long, Caller> callersOf(final FixLogon client) {
         final Map<Long, Caller> callers = new HashMap<>();
         callers.put(client.caller().account(), client.caller());
         for (final Group group : client.logon().getGroups(Tags.FURTHER_KEYS)) {
-            final String key = group.getString(Tags.FURTHER_KEY);
+            final String key = group.getOptionalString(Tags.FURTHER_KEY).orElse("");
             final Caller caller = client.prove(
                     key, group.getOptionalString(Tags.FURTHER_SIGNATURE).orElse(null));
             if (!caller.mayRead()) {

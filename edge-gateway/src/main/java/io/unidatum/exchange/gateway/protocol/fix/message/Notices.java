@@ -27,6 +27,16 @@ public final class Notices {
                 + " are archived, and you may have missed some: ask the exchange to restore them");
     }
 
+    public static Message discarded(final long lastExecId) {
+        return news("REPORTS_MISSING: reports up to ExecID " + lastExecId
+                + " were sent before this reset, and you may have missed some: " + USE_REST);
+    }
+
+    public static Message forgotten() {
+        return news("REPORTS_MISSING: your firm has so many sessions that unused ones are deleted. If you have used"
+                + " this SenderCompID before, " + USE_REST);
+    }
+
     private static Message news(final String headline) {
         final Message news = FixValues.message(MsgType.NEWS);
         news.setString(Headline.FIELD, headline);

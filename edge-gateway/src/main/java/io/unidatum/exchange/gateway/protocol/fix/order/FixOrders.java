@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.fix.order;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
+import io.unidatum.exchange.gateway.protocol.fix.session.FixLogon;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,6 +33,11 @@ public final class FixOrders implements FixService {
         this.changes = new OrderChanges(core);
         this.lists = new OrderLists(core, once);
         this.statusRequests = new OrderStatusRequests(core);
+    }
+
+    @Override
+    public void check(final FixLogon logon) {
+        FixConnectionWatch.check(logon.logon());
     }
 
     @Override
@@ -79,9 +85,14 @@ public final class FixOrders implements FixService {
 
     @Override
     public void onLogout(final FixClient client) {
-        final OrderSession session = sessions.remove(client);
+        final OrderSession session = sessions.get(client);
         if (session != null) {
             session.end();
         }
+    }
+
+    @Override
+    public void onClosed(final FixClient client) {
+        sessions.remove(client);
     }
 }

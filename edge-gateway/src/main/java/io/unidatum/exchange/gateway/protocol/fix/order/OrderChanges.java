@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
@@ -55,6 +56,7 @@ record OrderChanges(Core core) {
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
+        final RequestTimes.Stamp stamp = session.times().ofCancel(message);
         final Target target = target(session, message);
         final Changes.Change change = new Changes.Change(number, target.now(), Execution.Kind.CANCELLED, name, null);
         final RequestAlias alias = new RequestAlias(session, Alias.Kind.CANCEL, name);
@@ -65,10 +67,16 @@ record OrderChanges(Core core) {
         // Start this lookup before the request's turn, so that a burst of cancels waits for the read model only once.
         final CompletableFuture<Found> found =
                 target.resolved().thenCompose(order -> lookups.now(order).thenApply(known -> new Found(order, known)));
-        found.thenAccept(early -> alias.give(early.order(), early.known()));
+        found.thenAccept(early -> {
+            // Any other cancel is likely to be rejected, so its id can wait for the outcome.
+            if (early.known() != null && early.known().isOpen()) {
+                alias.give(early.order(), early.known());
+            }
+        });
         final Target original = original(session, message);
 
         change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, target, alias, () -> {
+            final RequestTime time = session.times().inTurn(stamp);
             if (!isPlain) {
                 final CompletableFuture<Found> checked = target.resolved()
                         .thenCompose(lookups::resolve)
@@ -76,23 +84,34 @@ record OrderChanges(Core core) {
                         .thenCompose(matched -> namesList(message)
                                 ? endOfList(lookups, matched)
                                 : CompletableFuture.completedFuture(matched));
-                return session.lookUp(checked, order -> cancel(session, message, change, order));
+                return session.lookUp(checked, order -> cancel(session, message, time, change, order));
             }
             return message.isSetField(Symbol.FIELD) || !target.resolved().isDone()
-                    ? session.lookUp(found, order -> cancel(session, message, change, order))
-                    : cancel(session, message, change, new Found(target.now(), null));
+                    ? session.lookUp(found, order -> cancel(session, message, time, change, order))
+                    : cancel(session, message, time, change, new Found(target.now(), null));
         });
     }
 
     /** Sends a cancel at once, unless the order as the read model knows it belongs to another instrument. */
     private CompletableFuture<PlacedOrder> cancel(
-            final OrderSession session, final Message message, final Changes.Change change, final Found found) {
+            final OrderSession session,
+            final Message message,
+            final RequestTime time,
+            final Changes.Change change,
+            final Found found) {
         final Instrument instrument = instrument(message);
         if (instrument != null) {
             OrderEntry.requireMarket(found.known(), instrument);
         }
         final boolean isRestricted = message.isSetField(Tags.CANCEL_RESTRICTIONS);
-        final CommandOrigin own = session.origin("change", change.name());
+        final CommandOrigin own = session.origin("change", change.name()).at(time);
+        if (found.known() != null
+                && !message.isSetField(OrderID.FIELD)
+                && !message.isSetField(ListID.FIELD)
+                && found.order().orderId() != 0) {
+            // The cluster spares no order that a cancel names by its id.
+            core.entry().requireNotSpared(own, found.known());
+        }
         final BiFunction<CommandOrigin, OrderRef, CompletableFuture<PlacedOrder>> send = (origin, order) -> {
             redirect(session, change, order);
             if (origin != own) {
@@ -103,7 +122,11 @@ record OrderChanges(Core core) {
             return core.entry()
                     .cancel(origin, order)
                     .exceptionallyCompose(failure -> mayBeStaleReject(message, failure)
-                            ? core.entry().cancel(session.origin("resent cancel", change.name()), order)
+                            ? core.entry()
+                                    .cancel(
+                                            session.origin("resent cancel", change.name())
+                                                    .at(time),
+                                            order)
                             : CompletableFuture.failedFuture(failure));
         };
         // A restriction was checked only for the order that has been found.
@@ -198,6 +221,7 @@ record OrderChanges(Core core) {
         final Target target = target(session, message);
         final Target original = original(session, message);
         final AmendRequest terms = OrderReader.terms(message);
+        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
         final Long renamed = session.ids().reportedAs(name);
         if (renamed != null && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
             reportStatus(session, number, message, type, renamed);
@@ -227,7 +251,9 @@ record OrderChanges(Core core) {
                     named.thenCompose(order -> requireMatch(session.lookups(), message, order, original)), found -> {
                         requireSame(message, found.known());
                         redirect(session, change, found.order());
-                        return core.entry().amend(session.origin("change", name), found.order(), terms);
+                        session.onSending(stamp);
+                        return core.entry()
+                                .amend(session.origin("change", name).at(stamp.time()), found.order(), terms);
                     });
         });
     }
@@ -267,18 +293,21 @@ record OrderChanges(Core core) {
         }
         final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : Side.NULL_VAL;
         final String name = message.getString(ClOrdID.FIELD);
+        final RequestTimes.Stamp stamp = session.times().ofCancel(message);
         session.submit(
                 number,
                 () -> core.commands()
                         .massCancel(
-                                massCancelOrigin(session, message, name),
+                                massCancelOrigin(session, message, name)
+                                        .at(session.times().inTurn(stamp)),
                                 isAll ? 0 : instrument(message).instrumentId(),
                                 side,
                                 FixValues.isYes(message, Tags.SUB_ACCOUNTS)),
                 (result, error) -> session.respond(
                         number,
                         error == null
-                                ? Responses.massCancelled(message, AccountCommands.cancelledBy(result))
+                                ? Responses.massCancelled(
+                                        message, AccountCommands.cancelledBy(result), AccountCommands.sparedBy(result))
                                 : Responses.massCancelRejected(message, error)));
     }
 

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
@@ -53,6 +54,7 @@ final class OrderLists {
             throws FieldNotFound, IncorrectTagValue {
         final List<Group> entries = message.getGroups(NoOrders.FIELD);
         final String name = message.getString(Tags.CLIENT_LIST_ID);
+        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
         final Placement placement;
         try {
             placement = once.placement(read(message, entries, name));
@@ -65,8 +67,9 @@ final class OrderLists {
         final ClientIdAliases aliases = session.lookups().aliases();
         final Alias alias = aliases.create(session.client().caller().account(), Alias.Kind.LIST, name);
         aliases.assign(alias, OrderRef.of(placement.orders().get(0).clientOrderId()));
-        final NewList handler = new NewList(core.entry(), once, session, number, message, name, alias, placement);
-        new PendingPlacement(session, message, placement, handler).start(number);
+        final NewList handler =
+                new NewList(core.entry(), once, session, number, message, stamp.time(), name, alias, placement);
+        new PendingPlacement(session, message, stamp, placement, handler).start(number);
     }
 
     private record NewList(
@@ -75,6 +78,7 @@ final class OrderLists {
             OrderSession session,
             int number,
             Message message,
+            RequestTime time,
             String name,
             Alias alias,
             Placement placement)
@@ -96,7 +100,7 @@ final class OrderLists {
          */
         @Override
         public CommandOrigin origin(final String key) {
-            return session.origin(key, name);
+            return session.origin(key, name).at(time);
         }
 
         @Override

@@ -43,9 +43,12 @@ final class OrderSession {
             "UNAVAILABLE",
             "the exchange could not store reports, so this request was not executed: send a new one");
 
+    private static final ApiError SESSION_ENDED =
+            new ApiError(503, "UNAVAILABLE", "the session has ended, so this request was not executed");
+
     /**
-     * How long queued requests are still started after the session has ended. The client may resend them on a new
-     * connection, so this must be well within the cluster's deduplication window.
+     * How long queued orders are still sent after the session has ended. The client may be cancelling them over a new
+     * connection. Cancels are always sent.
      */
     private static final long MAX_DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -57,6 +60,7 @@ final class OrderSession {
     private final OrdersInDoubt inDoubt;
     private final OpenLists lists;
     private final Changes changes = new Changes();
+    private final RequestTimes times;
     private final FixConnectionWatch watch;
     private final UnreportedOrders unreported;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -67,7 +71,8 @@ final class OrderSession {
     private volatile boolean hasPlacedResentOrder;
     private boolean isReady;
     private Following following;
-    private boolean isEnded;
+    private volatile boolean isWatchLost;
+    private volatile boolean isEnded;
     private long endedNs;
 
     OrderSession(final FixClient client, final OrderParts parts, final EarlierOrders earlier) {
@@ -79,6 +84,7 @@ final class OrderSession {
                 new OrderLookups(parts.core(), parts.aliases(), client.caller().account());
         this.inDoubt = new OrdersInDoubt(client, parts.core().entry().clusterTimeNs());
         this.lists = new OpenLists(client);
+        this.times = new RequestTimes(client);
         this.watch = new FixConnectionWatch(client, parts);
         this.unreported = new UnreportedOrders(this, parts);
     }
@@ -93,6 +99,10 @@ final class OrderSession {
 
     OrderLookups lookups() {
         return orders;
+    }
+
+    RequestTimes times() {
+        return times;
     }
 
     OrdersInDoubt inDoubt() {
@@ -149,6 +159,14 @@ final class OrderSession {
         }
     }
 
+    /** Call just before an order or a replace is sent. Refuses it if it has outlived its session. Thread safe. */
+    void onSending(final RequestTimes.Stamp order) {
+        if (isWatchLost || isEnded && parts.clock().nanoTime() - endedNs > MAX_DRAIN_NS) {
+            throw SESSION_ENDED.exception();
+        }
+        times.onSending(order);
+    }
+
     OpenLists lists() {
         return lists;
     }
@@ -160,14 +178,14 @@ final class OrderSession {
     /** Starts the session. With cancel on disconnect, requests are queued until the logical connection is open. */
     void start() {
         client.whenStoreLost(unreported::cancelAll);
-        watch.open(this::proceed);
+        watch.open(isOpened -> {
+            isWatchLost = !isOpened;
+            proceed();
+        });
     }
 
     /** Starts the queued requests, even after the session's end: clients often cancel and leave without waiting. */
     private void proceed() {
-        if (isEnded && parts.clock().nanoTime() - endedNs > MAX_DRAIN_NS) {
-            waiting.clear();
-        }
         isReady = true;
         while (isReady && !waiting.isEmpty()) {
             waiting.poll().run();
@@ -190,8 +208,8 @@ final class OrderSession {
     }
 
     void end() {
-        isEnded = true;
         endedNs = parts.clock().nanoTime();
+        isEnded = true;
         watch.close();
         if (following != null) {
             following.close();

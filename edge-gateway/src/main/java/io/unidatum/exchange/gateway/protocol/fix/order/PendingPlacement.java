@@ -6,16 +6,13 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.Placement;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import quickfix.FieldNotFound;
 import quickfix.Message;
-import quickfix.field.OrigSendingTime;
 
 /**
  * Tracks a new order or list from its FIX message until its response. It adds two retry rules to those of
@@ -38,6 +35,7 @@ final class PendingPlacement {
 
     private static final ApiError TOO_LATE = new ApiError(
             409, "TOO_LATE", "this order arrived too late and was not placed: send a new one if you still want it");
+    private static final ApiError EXPIRED = new ApiError(503, RejectReason.EXPIRED_COMMAND.name(), TOO_LATE.message());
     private static final ApiError LOST = new ApiError(
             503,
             "LOST",
@@ -46,9 +44,9 @@ final class PendingPlacement {
             new ApiError(504, "IN_DOUBT", "it is not known yet whether the order was placed");
 
     private final OrderSession session;
-    private final Message message;
     private final Repetition repetition;
     private final Placement placement;
+    private final RequestTimes.Stamp stamp;
     private final Handler handler;
     private final long receivedNs;
     private final CompletableFuture<Void> handled = new CompletableFuture<>();
@@ -80,9 +78,13 @@ final class PendingPlacement {
     private record Lookup(List<OrderRecord> orders, long startNs) {}
 
     PendingPlacement(
-            final OrderSession session, final Message message, final Placement placement, final Handler handler) {
+            final OrderSession session,
+            final Message message,
+            final RequestTimes.Stamp stamp,
+            final Placement placement,
+            final Handler handler) {
         this.session = session;
-        this.message = message;
+        this.stamp = stamp;
         this.repetition = Repetition.of(message);
         this.placement = placement;
         this.handler = handler;
@@ -132,7 +134,7 @@ final class PendingPlacement {
         if (!existing.isEmpty()) {
             return CompletableFuture.completedFuture(IdempotentOrders.Outcome.repeated(existing));
         }
-        if (repetition == Repetition.POSSIBLE_DUPLICATE && isTooLate()) {
+        if (repetition == Repetition.POSSIBLE_DUPLICATE && stamp.time().isLate(System.currentTimeMillis())) {
             throw TOO_LATE.exception();
         }
         if (repetition == Repetition.POSSIBLE_DUPLICATE && wasInDoubt) {
@@ -143,21 +145,12 @@ final class PendingPlacement {
 
     private CompletableFuture<IdempotentOrders.Outcome> send() {
         session.requireReporting();
+        session.onSending(stamp);
         isSent = true;
         if (repetition == Repetition.POSSIBLE_DUPLICATE) {
             session.onResentOrderPlaced();
         }
         return handler.send();
-    }
-
-    private boolean isTooLate() {
-        try {
-            final LocalDateTime sent = message.getHeader().getUtcTimeStamp(OrigSendingTime.FIELD);
-            return Duration.between(sent, LocalDateTime.now(ZoneOffset.UTC)).compareTo(OrderEntry.DEDUPLICATION_WINDOW)
-                    > 0;
-        } catch (final FieldNotFound ex) {
-            return true;
-        }
     }
 
     private void onOutcome(final IdempotentOrders.Outcome outcome, final ApiError error) {
@@ -168,7 +161,7 @@ final class PendingPlacement {
             session.inDoubt().add(placement, session.clusterTimeNs());
             resolveLater();
         } else {
-            handler.onRejected(error);
+            handler.onRejected(error.code().equals(EXPIRED.code()) ? EXPIRED : error);
         }
     }
 

@@ -63,13 +63,16 @@ final class Responses {
         return explained(reject, error);
     }
 
-    static Message massCancelled(final Message request, final long count) {
+    static Message massCancelled(final Message request, final long count, final long spared) {
         final Message report = FixValues.message(MsgType.ORDER_MASS_CANCEL_REPORT);
         copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
         report.setString(
                 MassCancelResponse.FIELD,
                 request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
         report.setString(TotalAffectedOrders.FIELD, Long.toString(count));
+        if (spared > 0) {
+            report.setString(Text.FIELD, "this request was late, and has spared " + spared + " newer orders");
+        }
         return report;
     }
 

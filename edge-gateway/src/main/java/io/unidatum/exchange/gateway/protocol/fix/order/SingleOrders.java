@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
@@ -30,6 +31,7 @@ final class SingleOrders {
 
     void place(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
+        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
         final Placement placement;
         try {
             placement = once.placement(reader.read(message));
@@ -38,16 +40,24 @@ final class SingleOrders {
             session.respond(number, Responses.orderRejected(message, ex.error()));
             return;
         }
-        final NewOrder order = new NewOrder(once, session, number, message, placement);
-        new PendingPlacement(session, message, placement, order).start(number);
+        final NewOrder order = new NewOrder(once, session, number, message, stamp.time(), placement);
+        new PendingPlacement(session, message, stamp, placement, order).start(number);
     }
 
     private record NewOrder(
-            IdempotentOrders once, OrderSession session, int number, Message message, Placement placement)
+            IdempotentOrders once,
+            OrderSession session,
+            int number,
+            Message message,
+            RequestTime time,
+            Placement placement)
             implements PendingPlacement.Handler {
         @Override
         public CompletableFuture<IdempotentOrders.Outcome> send() {
-            return once.place(session.origin("order", placement.orders().get(0).clientOrderId()), placement);
+            return once.place(
+                    session.origin("order", placement.orders().get(0).clientOrderId())
+                            .at(time),
+                    placement);
         }
 
         @Override

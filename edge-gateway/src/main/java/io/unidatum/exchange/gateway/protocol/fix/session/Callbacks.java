@@ -20,16 +20,25 @@ final class Callbacks implements Application {
 
     private static final int INVALID_MESSAGE_CODE = -1013;
 
-    private final FixConnection connection;
+    private final FixSession session;
     private final FixService service;
+    private final DictionaryDetector dictionary;
+    private final Receipts receipts;
     private final String gateway;
     private final boolean isPersistent;
 
-    Callbacks(final FixConnection connection, final FixService service, final String gateway) {
-        this.connection = connection;
+    Callbacks(
+            final FixSession session,
+            final FixService service,
+            final DictionaryDetector dictionary,
+            final Receipts receipts,
+            final String gateway) {
+        this.session = session;
         this.service = service;
+        this.dictionary = dictionary;
+        this.receipts = receipts;
         this.gateway = gateway;
-        this.isPersistent = connection.key().purpose().isPersistent();
+        this.isPersistent = session.key().purpose().isPersistent();
     }
 
     @Override
@@ -39,12 +48,15 @@ final class Callbacks implements Application {
 
     @Override
     public void onLogon(final SessionID id) {
-        service.onLogon(connection);
+        session.onEngineLoggedOn();
     }
 
     @Override
     public void onLogout(final SessionID id) {
-        service.onLogout(connection);
+        if (session.engine().receivedLogout()) {
+            receipts.onLogoutsExchanged();
+        }
+        service.onLogout(session);
     }
 
     @Override
@@ -52,10 +64,12 @@ final class Callbacks implements Application {
         final String type = FixValues.typeOf(message);
         // Ports without a message store cannot fall back to standard FIX as DictionaryDetector does. They always send
         // this custom tag, so that a client without the dictionary fails at logon.
-        if (type.equals(MsgType.LOGON) && (!isPersistent || connection.fields().isOwn())) {
+        if (type.equals(MsgType.LOGON) && (!isPersistent || dictionary.isOwn())) {
             message.setString(Tags.GATEWAY_UUID, gateway);
-        } else if (type.equals(MsgType.REJECT) && connection.logon().isSetField(Tags.MESSAGE_HANDLING)) {
+        } else if (type.equals(MsgType.REJECT) && session.logon().isSetField(Tags.MESSAGE_HANDLING)) {
             message.setInt(Tags.ERROR_CODE, INVALID_MESSAGE_CODE);
+        } else if (type.equals(MsgType.LOGOUT)) {
+            receipts.onLogoutSent();
         }
     }
 
@@ -63,14 +77,14 @@ final class Callbacks implements Application {
     public void fromAdmin(final Message message, final SessionID id) {
         final String type = FixValues.typeOf(message);
         if (isPersistent && type.equals(MsgType.REJECT)) {
-            connection.fields().onReject(message);
+            dictionary.onReject(message);
         } else if (type.equals(MsgType.LOGOUT)) {
             final Matcher tooLow =
                     TOO_LOW.matcher(message.getOptionalString(Text.FIELD).orElse(""));
             if (tooLow.find()) {
                 // The client's expected sequence number is ahead, because it counted an unsequenced Logout from another
                 // gateway. Skip to that number.
-                connection.store().skipTo(Integer.parseInt(tooLow.group(1)));
+                session.store().skipTo(Integer.parseInt(tooLow.group(1)));
             }
         }
     }
@@ -86,8 +100,9 @@ final class Callbacks implements Application {
         if (isPersistent) {
             requireStorable(message.toRawString());
         }
-        if (!connection.isSettled(message) && !connection.rejectIfTooFast(message)) {
-            service.onMessage(connection, message);
+        if (!session.store().requests().isSettled(Headers.number(message))
+                && !session.input().rejectIfTooFast(message)) {
+            service.onMessage(session, message);
         }
     }
 

@@ -19,21 +19,21 @@ final class DictionaryDetector {
     private static final String STANDARD = "standard";
     private static final int FIRST_OWN_FIELD = 5_000;
 
-    private final FixConnection connection;
+    private final FixSession session;
     private final Sessions sessions;
     private final boolean isOwn;
     private boolean isStandard;
     private int standardFrom;
     private int lastRepeated;
 
-    DictionaryDetector(final FixConnection connection, final Sessions sessions) {
-        this.connection = connection;
+    DictionaryDetector(final FixSession session, final Sessions sessions) {
+        this.session = session;
         this.sessions = sessions;
-        this.isOwn = hasOwnFields(connection.logon());
-        this.isStandard = connection.notes().containsKey(STANDARD);
+        this.isOwn = hasOwnFields(session.logon());
+        this.isStandard = session.notes().containsKey(STANDARD);
         if (isOwn && isStandard) {
             isStandard = false;
-            connection.note(STANDARD, null);
+            session.note(STANDARD, null);
         }
     }
 
@@ -64,20 +64,20 @@ final class DictionaryDetector {
         }
         if (!isStandard) {
             isStandard = true;
-            standardFrom = connection.store().getNextSenderMsgSeqNum();
-            connection.note(STANDARD, "Y");
+            standardFrom = session.store().getNextSenderMsgSeqNum();
+            session.note(STANDARD, "Y");
         }
         final int rejected = Integer.parseInt(number);
         if (rejected > lastRepeated && rejected < standardFrom) {
             lastRepeated = rejected;
-            sessions.messages(connection.store(), rejected, rejected)
-                    .thenAccept(found -> connection.execute(() -> found.forEach(this::sendAgain)));
+            sessions.messages(session.store(), rejected, rejected)
+                    .thenAccept(found -> session.execute(() -> found.forEach(this::sendAgain)));
         }
     }
 
     private void sendAgain(final String text) {
         try {
-            connection.send(MessageUtils.parse(connection.session(), text), 0);
+            session.send(MessageUtils.parse(session.engine(), text), 0);
         } catch (final InvalidMessage ex) {
             throw new IllegalStateException("a stored message cannot be read", ex);
         }

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import io.unidatum.exchange.gateway.core.auth.Caller;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -8,15 +7,18 @@ import quickfix.Message;
 import quickfix.SessionID;
 
 /** A logged-on FIX counterparty. No method blocks. Thread safe unless a method states otherwise. */
-public interface FixClient {
-    /** Returns the authenticated account and its API key. */
-    Caller caller();
-
+public interface FixClient extends FixLogon {
     /** Returns the session id, with the exchange as the sender. */
     SessionID id();
 
-    /** Returns the client's Logon message, which must not be modified. */
-    Message logon();
+    /** Returns a number that rises with each logon to the session, and is at least the cluster's time in seconds. */
+    long fencingToken();
+
+    /**
+     * Converts one of the client's times to this gateway's clock, which corrects the error of the client's. Call only
+     * on the connection's event loop.
+     */
+    long toLocalMs(long clientMs);
 
     /**
      * Sends a message. On a port with persistent sessions it is stored first, so that any gateway can resend it.
@@ -81,15 +83,6 @@ public interface FixClient {
      * Stores a note with the session's next message. A null value deletes it. Call only on the connection's event loop.
      */
     void note(String name, String value);
-
-    /**
-     * Authenticates an additional API key as if the client had logged on with it.
-     *
-     * @param apiKey the key, in the format of Username (553).
-     * @param signature this key's signature of the Logon; null for a test account.
-     * @throws io.unidatum.exchange.gateway.api.ApiException 401 if it is not valid.
-     */
-    Caller prove(String apiKey, String signature);
 
     /** Whether the client initiated the logout; false if its connection was lost, or the exchange ended it. */
     boolean hasLeft();

@@ -1,120 +1,43 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.protocol.fix.message.BusinessRejects;
-import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
-import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
-import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import quickfix.InvalidMessage;
 import quickfix.Message;
-import quickfix.MessageUtils;
-import quickfix.Responder;
-import quickfix.Session;
-import quickfix.SessionID;
-import quickfix.field.BusinessRejectReason;
-import quickfix.field.MsgSeqNum;
-import quickfix.field.MsgType;
-import quickfix.field.PossDupFlag;
-import quickfix.field.PossResend;
 
 /**
- * Connects a client's socket to a QuickFIX/J session. Confined to the port's event loop, except for the thread-safe
- * methods of {@link FixClient}.
+ * A client's socket, from its first byte until it is closed.
+ *
+ * <pre>
+ * AwaitingLogon -&gt; LoggingOn -&gt; LoggedOn -&gt; Closing -&gt; Closed
+ * </pre>
+ *
+ * <p>Whatever its cause, a connection ends through {@link #end}. Before {@code LoggedOn} it has no session, so it goes
+ * straight to {@code Closed}. Confined to the port's event loop, except for {@link #isLoggingOn}.
  */
-final class FixConnection implements FixClient, Responder {
+final class FixConnection {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixConnection.class);
-    private static final String TOO_FAST = "more than " + MessageLimit.PER_SECOND + " messages a second";
-
-    /** Maximum size of a gap in inbound sequence numbers. */
-    private static final int MAX_AHEAD = 10_000;
-
-    /** Maximum time to wait for the client's resent messages after it connects. */
-    private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-
-    /**
-     * How much input is still read while an order waits at the gate. Input that is left in a paused socket would be
-     * lost, with its cancels, if the client disconnected meanwhile.
-     */
-    private static final int MAX_HELD_BYTES = 256 * 1024;
-
-    /** How long an order at the gate may delay cancel on disconnect. A healthy database commits much sooner. */
-    private static final long MAX_DISCONNECT_DELAY_MS = 250;
 
     private final FixVerticle port;
-    private final Context loop;
     private final NetSocket socket;
     private final ProxyHeader proxyHeader;
-    private final MessageFrames frames = new MessageFrames();
-    private final Deque<String> received = new ArrayDeque<>();
+    private final Inbox inbox;
     private final Outbox outbox;
-    private final MessageLimit limit;
     private final long connectedNs = System.nanoTime();
-    private final Thread thread = Thread.currentThread();
-    private SessionState.Key key;
-    private Caller caller;
-    private Message logon;
-    private Session session;
-    private SessionStore store;
-    private DictionaryDetector fields;
-    private OrderGate gate;
-    private FixClusterWatch cluster;
-    private Message refused;
-    private Supplier<String> storeLostHandler = () -> "";
-    private int heldBytes;
-    private boolean hasCancelWaiting;
-    private boolean isBusy;
-    private boolean isCaughtUp;
-    private boolean isEnded;
-    private boolean isSocketClosed;
-    private volatile boolean hasRoom = true;
-    private volatile boolean isStoreLost;
+    private volatile State state = new AwaitingLogon();
 
-    FixConnection(final FixVerticle port, final Context loop, final NetSocket socket, final boolean isProxied) {
+    FixConnection(final FixVerticle port, final NetSocket socket, final boolean isProxied) {
         this.port = port;
-        this.loop = loop;
         this.socket = socket;
         this.proxyHeader = new ProxyHeader(isProxied);
+        this.inbox = new Inbox(socket);
         this.outbox = new Outbox(socket);
-        this.limit = new MessageLimit(port.sessions().clock());
-    }
-
-    void onBytes(final Buffer bytes) {
-        final Buffer own = proxyHeader.payload(bytes);
-        if (isEnded || own.length() == 0) {
-            return;
-        }
-        if (!frames.onBytes(own, this::onFrame)) {
-            LOGGER.info("event=fix_garbage address={}", address());
-            end(null);
-            return;
-        }
-        if (isBusy) {
-            heldBytes += own.length();
-            if (heldBytes > MAX_HELD_BYTES) {
-                socket.pause();
-                // The unread input may have cancels.
-                hasCancelWaiting = true;
-            }
-        }
-        drain(true);
-    }
-
-    private void onFrame(final String text) {
-        received.add(text);
-        hasCancelWaiting |= OrderGate.isCancel(text);
+        // The inbox resumes reading by itself, as soon as it has room.
+        channel().readToEnd(() -> {});
     }
 
     ClientChannel channel() {
@@ -125,471 +48,238 @@ final class FixConnection implements FixClient, Responder {
         return proxyHeader.clientOf(socket);
     }
 
-    SessionState.Key key() {
-        return key;
-    }
-
-    /** Returns the session store, or null before logon. */
-    SessionStore store() {
-        return store;
-    }
-
-    Session session() {
-        return session;
+    Inbox inbox() {
+        return inbox;
     }
 
     Outbox outbox() {
         return outbox;
     }
 
-    long connectedNs() {
-        return connectedNs;
+    boolean isAwaitingLogon() {
+        return state instanceof AwaitingLogon;
     }
 
-    boolean isEnded() {
-        return isEnded;
+    /** Whether the client still waits for the response to its Logon. May be called from any thread. */
+    boolean isLoggingOn() {
+        return state instanceof LoggingOn;
     }
 
-    /** Suspends inbound processing until {@link #proceed} is called. */
-    void pause() {
-        isBusy = true;
-        socket.pause();
+    /** Returns the key of the session that this connection has, or is about to have. */
+    Optional<SessionState.Key> key() {
+        return state instanceof LoggingOn waiting
+                ? Optional.of(waiting.logon.key())
+                : session().map(FixSession::key);
     }
 
-    void proceed() {
-        resume();
-        drain(true);
+    Optional<FixSession> session() {
+        return state instanceof LoggedOn loggedOn ? Optional.of(loggedOn.session) : Optional.empty();
     }
 
-    private void resume() {
-        if (isBusy && !isEnded) {
-            isBusy = false;
-            heldBytes = 0;
-            socket.resume();
-        }
-    }
-
-    private void pollGate() {
-        if (gate.poll(hasCancelWaiting)) {
-            resume();
-            // The probe's result applies to every message that has waited for it.
-            drain(false);
-            if (isSocketClosed) {
-                onClosed();
-            }
-        }
-    }
-
-    private void drain(final boolean isGated) {
-        if (port.mayHaveStaleInput() && !received.stream().allMatch(OrderGate::isKeepAlive)) {
-            // A Logout cannot be addressed before the Logon has been read.
-            end(logon == null ? null : "this gateway did not respond for too long: log on again");
+    void onBytes(final Buffer bytes) {
+        final Buffer payload = proxyHeader.payload(bytes);
+        if (state instanceof Closed || payload.length() == 0) {
             return;
         }
-        while (!isBusy && !isEnded && !received.isEmpty()) {
-            final String text = received.poll();
-            if (session == null) {
-                port.logons().onFirst(this, text);
-            } else if (isGated && key.purpose() == FixPurpose.ORDERS && gate.holds(text)) {
-                received.addFirst(text);
-                isBusy = true;
-            } else {
-                onMessage(text);
-            }
+        if (inbox.add(payload)) {
+            state.onInput();
+        } else {
+            LOGGER.info("event=fix_garbage address={}", address());
+            end(null);
         }
-        hasCancelWaiting &= !received.isEmpty();
-        outbox.release();
-    }
-
-    /** Records the result of authentication. */
-    void accepted(final SessionState.Key sessionKey, final Caller authenticated, final Message logonMessage) {
-        key = sessionKey;
-        caller = authenticated;
-        logon = logonMessage;
-    }
-
-    /** Attaches the loaded session and passes it the Logon. */
-    void begin(final Session begun, final SessionStore kept, final int heartbeatS) {
-        session = begun;
-        session.setHeartBeatInterval(heartbeatS);
-        store = kept;
-        gate = port.sessions().gateFor(kept);
-        cluster = new FixClusterWatch(port.contact(), heartbeatS, System.nanoTime());
-        fields = new DictionaryDetector(this, port.sessions());
-        session.setResponder(this);
-        process(logon);
-    }
-
-    DictionaryDetector fields() {
-        return fields;
     }
 
     void onTick() {
-        if (session == null || isEnded) {
-            return;
-        }
-        pollGate();
-        final Message notice = cluster.poll(System.nanoTime());
-        if (notice != null) {
-            sendNow(notice, 0);
-        }
-        port.service().onTick(this);
-        runSessionTimers();
-    }
-
-    private void runSessionTimers() {
-        if (isEnded) {
-            return;
-        }
-        try {
-            session.next();
-        } catch (final IOException | RuntimeException ex) {
-            onFault(ex);
-        }
-        store.storeNumbers();
-        if (System.nanoTime() - connectedNs > RESEND_TIMEOUT_NS) {
-            catchUp();
-        }
-        hasRoom = outbox.size() < Outbox.MAX_BYTES / 2;
-        outbox.release();
-    }
-
-    void process(final Message message) {
-        try {
-            session.next(message);
-        } catch (final Exception ex) {
-            onFault(ex);
-        }
-        if (MsgType.LOGOUT.equals(FixValues.typeOf(message))) {
-            // QuickFIX/J responds to a Logout before it increments the inbound sequence number. Hold the response until
-            // that number is stored, or an immediate reconnect would trigger a resend request.
-            store.storeNumbers();
-            outbox.holdFor(store.last());
-        }
-        if (session.getExpectedTargetNum() > numberOf(logon) && session.isLoggedOn()) {
-            store.requests().caughtUp();
-            catchUp();
-        }
-    }
-
-    private void catchUp() {
-        if (isCaughtUp || isEnded || !session.isLoggedOn()) {
-            return;
-        }
-        isCaughtUp = true;
-        port.service().onCaughtUp(this);
-    }
-
-    /** Whether the message is a resend of a request that is already settled. */
-    boolean isSettled(final Message message) {
-        return store.requests().isSettled(numberOf(message));
-    }
-
-    static int numberOf(final Message message) {
-        final String text =
-                message.getHeader().getOptionalString(MsgSeqNum.FIELD).orElse("0");
-        try {
-            return Integer.parseInt(text);
-        } catch (final NumberFormatException ex) {
-            return 0;
-        }
-    }
-
-    private void onMessage(final String text) {
-        final Message message;
-        try {
-            message = MessageUtils.parse(session, text);
-        } catch (final InvalidMessage | RuntimeException ex) {
-            // Ignore the garbled message. The resulting sequence gap triggers a resend.
-            LOGGER.debug("event=fix_garbled session={} reason={}", key, ex.toString());
-            return;
-        }
-        final MessageLimit.Verdict verdict = limit.count(FixValues.typeOf(message));
-        if (limit.isExceeded() && session.isEnabled()) {
-            leave(TOO_FAST);
-        }
-        if (verdict == MessageLimit.Verdict.DROP || isEnded) {
-            return;
-        }
-        if (verdict == MessageLimit.Verdict.REFUSE) {
-            refuse(message);
-        } else if (numberOf(message) > session.getExpectedTargetNum() + MAX_AHEAD) {
-            leave("more than " + MAX_AHEAD + " messages are missing: send them, or log on with ResetSeqNumFlag (141)");
-        } else if (key.purpose().isPersistent() && MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
-            new Resend(this, port.sessions(), loop, message).next();
-        } else {
-            process(message);
-        }
-    }
-
-    /** Processes a message beyond the rate limit only so far that the cancels behind it are in sequence. */
-    private void refuse(final Message message) {
-        if (key.purpose() == FixPurpose.ORDERS && !MsgType.RESEND_REQUEST.equals(FixValues.typeOf(message))) {
-            refused = message;
-            process(message);
-            refused = null;
-        }
-    }
-
-    /** Rejects a request if it exceeds the rate limit, and returns whether it did. */
-    boolean rejectIfTooFast(final Message request) {
-        // A repeated request may have been executed already, so a reject could mislead.
-        final boolean isRepeated = FixValues.isYes(request.getHeader(), PossDupFlag.FIELD)
-                || FixValues.isYes(request.getHeader(), PossResend.FIELD);
-        if (request != refused || isRepeated) {
-            return false;
-        }
-        sendNow(BusinessRejects.of(numberOf(request), request, BusinessRejectReason.OTHER, TOO_FAST), 0);
-        return true;
-    }
-
-    private void onFault(final Exception fault) {
-        LOGGER.warn("event=fix_session_failed session={}", key, fault);
-        end("an internal error occurred: log on again");
-    }
-
-    @Override
-    public Caller caller() {
-        return caller;
-    }
-
-    @Override
-    public SessionID id() {
-        return session.getSessionID();
-    }
-
-    @Override
-    public Message logon() {
-        return logon;
-    }
-
-    @Override
-    public void send(final Message message, final long newPosition) {
-        if (Thread.currentThread() == thread) {
-            sendNow(message, newPosition);
-        } else {
-            execute(() -> sendNow(message, newPosition));
-        }
-    }
-
-    private void sendNow(final Message message, final long newPosition) {
-        if (isEnded || !session.isLoggedOn()) {
-            return;
-        }
-        store.position(newPosition);
-        fields.fit(message);
-        session.send(message);
-        if (outbox.size() > Outbox.MAX_BYTES) {
-            end("you read too slowly: read faster, and log on again");
-        }
-    }
-
-    @Override
-    public long position() {
-        return store.position();
-    }
-
-    @Override
-    public boolean hasRoom() {
-        return hasRoom;
-    }
-
-    @Override
-    public void execute(final Runnable task) {
-        loop.runOnContext(turn -> {
-            // QuickFIX/J logs a silent client out shortly before the connection ends. A response in that interval would
-            // be dropped, yet its request would count as settled.
-            if (!isEnded && session.isLoggedOn()) {
-                task.run();
-                outbox.release();
-            }
-        });
-    }
-
-    @Override
-    public void executeAlways(final Runnable task) {
-        loop.runOnContext(turn -> task.run());
-    }
-
-    @Override
-    public boolean canReport() {
-        return !isStoreLost && !gate.isRefusing();
-    }
-
-    @Override
-    public BooleanSupplier receipt() {
-        return store.last().isStored()::get;
-    }
-
-    @Override
-    public void whenStoreLost(final Supplier<String> handler) {
-        storeLostHandler = handler;
-    }
-
-    @Override
-    public void markPending(final int request) {
-        store.requests().markPending(request);
-    }
-
-    @Override
-    public void settle(final int request) {
-        store.requests().settle(request);
-    }
-
-    @Override
-    public Map<String, String> notes() {
-        return store.notes();
-    }
-
-    @Override
-    public void note(final String name, final String value) {
-        store.note(name, value);
-    }
-
-    @Override
-    public Caller prove(final String apiKey, final String signature) {
-        return port.logons().check(this, apiKey, signature);
-    }
-
-    @Override
-    public boolean hasLeft() {
-        return session.receivedLogout() && session.isEnabled();
-    }
-
-    @Override
-    public void logout(final String reason) {
-        loop.runOnContext(turn -> {
-            if (!isEnded) {
-                leave(reason);
-                outbox.release();
-            }
-        });
-    }
-
-    /** Sends a Logout and allows the client a short time to confirm it. */
-    void leave(final String reason) {
-        if (session == null || !session.isLoggedOn()) {
-            end(reason);
-            return;
-        }
-        if (session.isEnabled()) {
-            LOGGER.info("event=fix_logout session={} reason=\"{}\"", key, printable(reason));
-            session.logout(reason);
-        }
-        runSessionTimers();
-    }
-
-    /** Called from any thread when outbound messages have been stored. */
-    void onStored() {
-        loop.runOnContext(turn -> {
-            pollGate();
-            outbox.release();
-        });
-    }
-
-    /** Called from any thread when another connection has taken over the session. */
-    void onTakenOver() {
-        loop.runOnContext(turn -> {
-            outbox.clear();
-            end("another connection has logged on to this session");
-        });
-    }
-
-    /** Whether a message of this connection could not be stored. May be called from any thread. */
-    boolean isStoreLost() {
-        return isStoreLost;
-    }
-
-    /** Called from any thread when outbound messages cannot be stored. */
-    void onStoreLost() {
-        isStoreLost = true;
-        loop.runOnContext(turn -> {
-            // Cancels may be waiting behind an order.
-            pollGate();
-            final String consequences = storeLostHandler.get();
-            outbox.clear();
-            end("the exchange cannot store your messages right now: log on again in a moment" + consequences);
-        });
-    }
-
-    /** Closes the connection. A non-null reason is sent in a Logout that consumes no sequence number. */
-    void end(final String reason) {
-        if (isEnded) {
-            return;
-        }
-        if (reason != null) {
-            LOGGER.info("event=fix_ended session={} address={} reason=\"{}\"", key, address(), printable(reason));
-            outbox.add(UnsequencedLogout.text(logon, reason), null);
-            if (key != null) {
-                port.logons().onUnsequencedLogout(key);
-            }
-        }
-        finish();
-        outbox.release();
-        port.closeLater(socket);
-    }
-
-    /** Replaces unprintable characters to prevent log injection, since a reason may contain client input. */
-    private static String printable(final String reason) {
-        return reason.replaceAll("[^ -~]", "?");
+        state.onTick();
     }
 
     /** Called when either side has closed the socket. */
-    void onClosed() {
-        isSocketClosed = true;
-        // Messages that wait at the gate were received before the close, and may include cancels and a Logout.
-        if (isEnded || gate == null || !gate.isHolding()) {
-            finish();
-            port.forget(this);
-        } else if (FixValues.isYes(logon, Tags.CANCEL_ON_DISCONNECT)) {
-            loop.owner().setTimer(MAX_DISCONNECT_DELAY_MS, timer -> {
-                gate.stopWaiting();
-                pollGate();
-            });
+    void onDisconnected() {
+        state.onDisconnected();
+    }
+
+    /** Called when the Logon has passed every check that needs no database. */
+    void onAuthenticated(final Logon logon) {
+        state = new LoggingOn(logon);
+    }
+
+    /** Called when the stored session belongs to this connection. */
+    void onLoggedOn(final FixSession session) {
+        state = new LoggedOn(session);
+    }
+
+    /** Closes the connection in response to an invalid Logon. */
+    void refuse(final Message logon, final String reason) {
+        addLogout(logon, reason);
+        close();
+    }
+
+    /** Logs the client out in the regular way if it has a session, and otherwise ends the connection. */
+    void leave(final String reason) {
+        session().ifPresentOrElse(session -> session.leave(reason), () -> end(reason));
+    }
+
+    /** Ends the connection. A non-null reason is sent in a Logout that consumes no sequence number. */
+    void end(final String reason) {
+        state.end(reason);
+    }
+
+    /** Replaces unprintable characters to prevent log injection, since a reason may contain client input. */
+    static String printable(final String reason) {
+        return reason.replaceAll("[^ -~]", "?");
+    }
+
+    private void explain(final Logon logon, final String reason) {
+        if (reason != null) {
+            addLogout(logon.message(), reason);
+            port.logons().onUnsequencedLogout(logon.key());
         }
     }
 
-    private void finish() {
-        if (isEnded) {
-            return;
+    private void addLogout(final Message logon, final String reason) {
+        LOGGER.info(
+                "event=fix_ended session={} address={} reason=\"{}\"",
+                key().orElse(null),
+                address(),
+                printable(reason));
+        outbox.add(UnsequencedLogout.text(logon, reason), null);
+    }
+
+    private void endIfLogonIsOverdue() {
+        if (System.nanoTime() - connectedNs > FixVerticle.LOGON_NS) {
+            end(null);
         }
-        isEnded = true;
-        received.clear();
-        if (session != null) {
-            try {
-                session.disconnect("connection ended", false);
-                session.close();
-            } catch (final IOException | RuntimeException ex) {
-                LOGGER.warn("event=fix_session_failed session={}", key, ex);
-            }
-            store.storeNumbers();
-        }
+    }
+
+    private void close() {
+        state = new Closed();
+        inbox.clear();
         outbox.close();
-        if (isSocketClosed) {
-            port.forget(this);
+        outbox.release();
+        port.onClosed(this, socket);
+    }
+
+    /** What a connection does with each event. By default it ignores them. */
+    private sealed interface State {
+        default void onInput() {}
+
+        default void onTick() {}
+
+        default void onDisconnected() {
+            end(null);
+        }
+
+        default void end(final String reason) {}
+    }
+
+    /** No complete message has arrived. A Logout cannot be addressed yet. */
+    private final class AwaitingLogon implements State {
+        @Override
+        public void onInput() {
+            if (!inbox.isEmpty()) {
+                port.logons().onFirst(FixConnection.this, inbox.remove().text());
+            }
+        }
+
+        @Override
+        public void onTick() {
+            endIfLogonIsOverdue();
+        }
+
+        @Override
+        public void end(final String reason) {
+            close();
         }
     }
 
-    @Override
-    public boolean send(final String text) {
-        outbox.add(text, store.last());
-        return true;
+    /** The Logon is being checked against the stored session. Further input waits in the inbox. */
+    private final class LoggingOn implements State {
+        private final Logon logon;
+
+        LoggingOn(final Logon logon) {
+            this.logon = logon;
+        }
+
+        @Override
+        public void onTick() {
+            endIfLogonIsOverdue();
+        }
+
+        @Override
+        public void end(final String reason) {
+            explain(logon, reason);
+            close();
+        }
     }
 
-    @Override
-    public void disconnect() {
-        // QuickFIX/J calls this after its final message, which must be sent before the socket closes.
-        if (!isEnded) {
-            loop.runOnContext(turn -> {
-                finish();
-                outbox.release();
-                port.closeLater(socket);
+    /** The session handles the input. */
+    private final class LoggedOn implements State {
+        private final FixSession session;
+
+        LoggedOn(final FixSession session) {
+            this.session = session;
+        }
+
+        @Override
+        public void onInput() {
+            session.input().drain();
+        }
+
+        @Override
+        public void onTick() {
+            session.onTick();
+        }
+
+        @Override
+        public void onDisconnected() {
+            session.input().onDisconnected();
+        }
+
+        @Override
+        public void end(final String reason) {
+            explain(session.validLogon(), reason);
+            final Closing closing = new Closing(session);
+            state = closing;
+            session.stop();
+            outbox.release();
+            // The event loop may be in the middle of a message, which the cancels behind it must not overtake.
+            port.execute(closing::closeWhenQuiet);
+        }
+    }
+
+    /**
+     * The session has ended, but the socket may still hold input, above all after a pause of this process. The cancels
+     * in it are executed, and all else is discarded.
+     */
+    private final class Closing implements State {
+        private final FixSession session;
+        private final long startNs = System.nanoTime();
+        private boolean isQuiet;
+
+        Closing(final FixSession session) {
+            this.session = session;
+        }
+
+        @Override
+        public void onInput() {
+            isQuiet = false;
+            session.input().executeCancels();
+        }
+
+        void closeWhenQuiet() {
+            session.input().executeCancels();
+            isQuiet = true;
+            port.afterNextRead(() -> {
+                if (isQuiet || System.nanoTime() - startNs > FixVerticle.LINGER_NS) {
+                    port.service().onClosed(session);
+                    close();
+                } else {
+                    closeWhenQuiet();
+                }
             });
         }
     }
 
-    @Override
-    public String getRemoteAddress() {
-        return address();
-    }
+    /** The last messages are being stored and written, after which the socket is closed. */
+    private record Closed() implements State {}
 }

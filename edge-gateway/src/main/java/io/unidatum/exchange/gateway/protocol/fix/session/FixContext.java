@@ -12,6 +12,8 @@ public final class FixContext {
     public static final int OFF = -1;
 
     private static final int MAX_PORT = 65_535;
+    private static final int MIN_STORED_SESSIONS = 1_000;
+    private static final int STORED_PER_CONNECTED = 50;
 
     @Setting(
             name = "FIX_PORT",
@@ -64,6 +66,11 @@ public final class FixContext {
                 port <= MAX_PORT - FixPurpose.values().length + 1,
                 "FIX_PORT: " + port + " leaves no room for the ports after it");
         tls.checkFiles("FIX_");
+    }
+
+    /** Returns how many sessions a firm may have in PostgreSQL for each port, connected or not. */
+    int maxStoredSessionsPerFirm() {
+        return Math.max(MIN_STORED_SESSIONS, STORED_PER_CONNECTED * maxSessionsPerAccount);
     }
 
     /** Whether the ports are enabled and safe to open. */

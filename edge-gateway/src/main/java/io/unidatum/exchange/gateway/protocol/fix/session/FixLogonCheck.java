@@ -11,7 +11,6 @@ import io.unidatum.exchange.runtime.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -19,7 +18,9 @@ import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
+import quickfix.field.OrigSendingTime;
 import quickfix.field.Password;
+import quickfix.field.PossDupFlag;
 import quickfix.field.RawData;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
@@ -78,7 +79,41 @@ record FixLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         }
     }
 
+    /** Implements {@link FixLogon#prove}. */
+    Caller checkFurtherKey(
+            final Message logon,
+            final FixPurpose purpose,
+            final String address,
+            final String apiKey,
+            final String signature) {
+        final Message copy = (Message) logon.clone();
+        copy.setString(Username.FIELD, apiKey);
+        copy.removeField(Password.FIELD);
+        copy.removeField(RawData.FIELD);
+        if (signature != null) {
+            copy.setString(RawData.FIELD, signature);
+        }
+        try {
+            return check(copy, purpose, address);
+        } catch (final Refused ex) {
+            throw new ApiException(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage());
+        }
+    }
+
+    /** Makes the checks that QuickFIX/J would make only after the takeover. */
+    private static void checkHeader(final Message logon) throws Refused {
+        final Instant sent = requireTimely(logon, ClientClock.MAX_LAG_MS);
+        if (Headers.number(logon) < 1) {
+            throw new Refused("MsgSeqNum (34) must be a number above 0");
+        }
+        final Instant original = Headers.time(logon, OrigSendingTime.FIELD);
+        if (FixValues.isYes(logon.getHeader(), PossDupFlag.FIELD) && (original == null || original.isAfter(sent))) {
+            throw new Refused("PossDupFlag (43) needs an OrigSendingTime (122) that is not after SendingTime (52)");
+        }
+    }
+
     private static void checkFields(final Message logon, final FixPurpose purpose) throws FieldNotFound, Refused {
+        checkHeader(logon);
         if (!logon.getHeader().getString(TargetCompID.FIELD).equals(COMP_ID)) {
             throw new Refused("TargetCompID (56) must be " + COMP_ID);
         }
@@ -128,7 +163,7 @@ record FixLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         if (given == null) {
             throw new FieldNotFound(RawData.FIELD);
         }
-        checkTime(logon);
+        requireTimely(logon, windowMs(logon));
         final byte[] signature = signature(given);
         final byte[] signed = signed(logon);
         final KeyCheck.Signer signer =
@@ -142,15 +177,16 @@ record FixLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
                         : "this gateway is still starting and does not know all API keys: log on again in a moment");
     }
 
-    private static void checkTime(final Message logon) throws FieldNotFound, Refused {
-        final long sentMs = logon.getHeader()
-                .getUtcTimeStamp(SendingTime.FIELD)
-                .toInstant(ZoneOffset.UTC)
-                .toEpochMilli();
+    private static Instant requireTimely(final Message logon, final long windowMs) throws Refused {
+        final Instant sent = Headers.time(logon, SendingTime.FIELD);
+        if (sent == null) {
+            throw new Refused("SendingTime (52) is missing or malformed");
+        }
         final Instant now = Instant.now();
-        if (Math.abs(now.toEpochMilli() - sentMs) > windowMs(logon)) {
+        if (Math.abs(now.toEpochMilli() - sent.toEpochMilli()) > windowMs) {
             throw new Refused("SendingTime (52) is too far from the exchange's clock, which is at " + now);
         }
+        return sent;
     }
 
     private static long windowMs(final Message logon) throws FieldNotFound, Refused {

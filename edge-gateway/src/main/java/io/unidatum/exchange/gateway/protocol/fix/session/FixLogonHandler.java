@@ -2,27 +2,28 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.protocol.fix.message.Notices;
-import io.vertx.core.Context;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
-import quickfix.Session;
-import quickfix.field.HeartBtInt;
-import quickfix.field.Password;
-import quickfix.field.RawData;
 import quickfix.field.SenderCompID;
-import quickfix.field.Username;
 
 /**
- * Handles logons: checks credentials and limits, then takes over the stored session. Confined to the port's event loop.
+ * Turns a Logon into a session. The takeover of the stored session comes last, so that a Logon which is refused or
+ * abandoned leaves the session's present connection alone. Confined to the port's event loop.
  */
 final class FixLogonHandler {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FixLogonHandler.class);
     private static final String BEGINNING = "8=FIX.4.4\u0001";
-
     private static final int MAX_CLIENTS = 10_000;
+    private static final long MAX_CLUSTER_SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** The number of unsequenced Logouts ({@link UnsequencedLogout}) sent to each client since its last logon. */
     private final Map<SessionState.Key, Integer> unsequencedLogouts = new HashMap<>();
@@ -30,78 +31,45 @@ final class FixLogonHandler {
     private final FixVerticle port;
     private final FixPurpose purpose;
     private final FixLogonCheck check;
-    private final Sessions sessions;
-    private final FixSessionFactory maker;
-    private final Context loop;
+    private final FixSessionFactory factory;
 
     FixLogonHandler(
             final FixVerticle port,
             final FixPurpose purpose,
-            final FixVerticle.Parts parts,
-            final FixSessionFactory maker,
-            final Context loop) {
+            final FixLogonCheck check,
+            final FixSessionFactory factory) {
         this.port = port;
         this.purpose = purpose;
-        this.check = new FixLogonCheck(parts.keys(), parts.testAccounts());
-        this.sessions = parts.sessions();
-        this.loop = loop;
-        this.maker = maker;
+        this.check = check;
+        this.factory = factory;
     }
 
     /** Handles a connection's first message. Anything but a Logon closes the connection without a response. */
     void onFirst(final FixConnection connection, final String text) {
-        final Message logon;
-        try {
-            if (!text.startsWith(BEGINNING) || !MessageUtils.isLogon(text)) {
-                connection.end(null);
-                return;
-            }
-            logon = maker.parse(text);
-        } catch (final InvalidMessage | RuntimeException ex) {
+        final Message message = parseLogon(text);
+        if (message == null) {
             connection.end(null);
             return;
         }
-        final String client =
-                logon.getHeader().getOptionalString(SenderCompID.FIELD).orElse("");
-        final Caller caller;
+        final Logon logon;
         try {
-            caller = check.check(logon, purpose, connection.address());
+            logon = authenticate(message, connection.address());
         } catch (final FixLogonCheck.Refused ex) {
-            connection.accepted(null, null, logon);
-            connection.end(ex.getMessage());
+            connection.refuse(message, ex.getMessage());
             if (ex.caller() != null) {
-                onUnsequencedLogout(new SessionState.Key(purpose, ex.caller().account(), client));
+                onUnsequencedLogout(keyOf(message, ex.caller()));
             }
             return;
         }
-        final SessionState.Key key = new SessionState.Key(purpose, caller.account(), client);
-        connection.accepted(key, caller, logon);
-        if (!port.admit(connection)) {
+        connection.onAuthenticated(logon);
+        final String objection = objectionTo(logon);
+        if (objection != null) {
+            connection.end(objection);
+        } else if (!port.admit(connection, logon.key())) {
             connection.end("too many sessions: log one out first");
         } else {
-            connection.pause();
-            // A client may reconnect before the loss of its old connection is noticed, so store the old connection's
-            // sequence numbers first.
-            port.othersOf(connection).forEach(other -> other.store().storeNumbers());
-            sessions.open(key)
-                    .whenComplete(
-                            (opened, failure) -> loop.runOnContext(turn -> onOpened(connection, opened, failure)));
-        }
-    }
-
-    /** Implements {@link FixClient#prove}. */
-    Caller check(final FixConnection connection, final String apiKey, final String signature) {
-        final Message logon = (Message) connection.logon().clone();
-        logon.setString(Username.FIELD, apiKey);
-        logon.removeField(Password.FIELD);
-        logon.removeField(RawData.FIELD);
-        if (signature != null) {
-            logon.setString(RawData.FIELD, signature);
-        }
-        try {
-            return check.check(logon, purpose, connection.address());
-        } catch (final FixLogonCheck.Refused ex) {
-            throw new ApiException(401, "INVALID_SIGNATURE", "FurtherKey (25202) " + apiKey + ": " + ex.getMessage());
+            // If the Logon has waited in the socket, the client's close may be waiting right behind it.
+            port.afterNextRead(() -> open(connection, logon));
         }
     }
 
@@ -115,35 +83,98 @@ final class FixLogonHandler {
         }
     }
 
-    private void onOpened(final FixConnection connection, final Sessions.Opened opened, final Throwable failure) {
-        if (connection.isEnded()) {
+    private Message parseLogon(final String text) {
+        try {
+            return text.startsWith(BEGINNING) && MessageUtils.isLogon(text) ? factory.parse(text) : null;
+        } catch (final InvalidMessage | RuntimeException ex) {
+            return null;
+        }
+    }
+
+    private Logon authenticate(final Message message, final String address) throws FixLogonCheck.Refused {
+        final Caller caller = check.check(message, purpose, address);
+        return new Logon(
+                message,
+                keyOf(message, caller),
+                caller,
+                System.currentTimeMillis(),
+                (apiKey, signature) -> check.checkFurtherKey(message, purpose, address, apiKey, signature));
+    }
+
+    private SessionState.Key keyOf(final Message message, final Caller caller) {
+        return new SessionState.Key(
+                purpose,
+                caller.account(),
+                message.getHeader().getOptionalString(SenderCompID.FIELD).orElse(""));
+    }
+
+    /** Returns why the engine or the service would end the session right after its Logon, or null. */
+    private String objectionTo(final Logon logon) {
+        final String invalid = factory.validate(logon.message());
+        if (invalid != null) {
+            return invalid;
+        }
+        if (purpose == FixPurpose.ORDERS
+                && FixValues.isYes(logon.message(), Tags.CANCEL_ON_DISCONNECT)
+                && port.contact().silenceNs().getAsLong() > MAX_CLUSTER_SILENCE_NS) {
+            return "cancel on disconnect is not possible now: this gateway has lost the cluster";
+        }
+        try {
+            port.service().check(logon);
+            return null;
+        } catch (final ApiException ex) {
+            return ex.error().message();
+        }
+    }
+
+    private void open(final FixConnection connection, final Logon logon) {
+        if (!connection.isLoggingOn()) {
             return;
         }
-        if (failure != null) {
-            connection.end("your session cannot be read right now: log on again in a moment");
+        // A client may reconnect before the loss of its old connection is noticed, so store the old connection's
+        // sequence numbers first.
+        port.sessionsOf(logon.key()).forEach(other -> other.store().storeNumbers());
+        port.sessions()
+                .open(logon, port.keys().firmOf(logon.key().account()), connection::isLoggingOn)
+                .whenComplete((opened, failure) -> port.execute(() -> {
+                    if (failure instanceof FixLogonCheck.Refused) {
+                        connection.end(failure.getMessage());
+                    } else if (failure != null) {
+                        connection.end("your session cannot be read right now: log on again in a moment");
+                    } else if (connection.isLoggingOn()) {
+                        begin(connection, logon, opened);
+                    }
+                }));
+    }
+
+    private void begin(final FixConnection connection, final Logon logon, final Sessions.Opened opened) {
+        final List<FixSession> others = port.sessionsOf(logon.key());
+        if (others.stream().anyMatch(other -> isLater(other, logon, opened.state()))) {
+            connection.end(Logon.SUPERSEDED);
             return;
         }
-        final SessionStore store = new SessionStore(connection, opened.state(), sessions::write);
-        final int number = FixConnection.numberOf(connection.logon());
-        if (number < store.getNextTargetMsgSeqNum() && !FixLogonCheck.isReset(connection.logon())) {
-            connection.end("MsgSeqNum too low, expecting " + store.getNextTargetMsgSeqNum() + " but received " + number
-                    + ": if you no longer have this session's numbers, log on with ResetSeqNumFlag (141) = Y");
-            return;
-        }
-        final Integer uncounted = unsequencedLogouts.remove(connection.key());
+        final FixSession session = new FixSession(port, connection, logon, opened.state(), factory);
+        final Integer uncounted = unsequencedLogouts.remove(logon.key());
         if (uncounted != null) {
-            store.skipTo(store.getNextSenderMsgSeqNum() + uncounted);
+            session.store().skipTo(opened.state().nextOut() + uncounted);
         }
-        port.othersOf(connection).forEach(FixConnection::onTakenOver);
-        final Session session = maker.make(
-                connection.key().compId(), store, new Callbacks(connection, port.service(), maker.gateway()));
-        final String heartbeat =
-                connection.logon().getOptionalString(HeartBtInt.FIELD).orElseThrow();
-        connection.begin(session, store, Integer.parseInt(heartbeat));
-        if (opened.state().position() < opened.archivedPosition()) {
-            connection.send(Notices.archived(opened.archivedPosition()), opened.archivedPosition());
-        }
-        port.onBegun(connection);
-        connection.proceed();
+        others.forEach(FixSession::onTakenOver);
+        connection.onLoggedOn(session);
+        LOGGER.info(
+                "event=fix_logon service={} account={} client={} key={} in={} out={}",
+                purpose.text(),
+                Long.toUnsignedString(logon.caller().account()),
+                logon.key().compId(),
+                Long.toUnsignedString(logon.caller().apiKeyId()),
+                logon.number(),
+                logon.isReset() ? 1 : session.store().getNextSenderMsgSeqNum());
+        session.start(opened);
+    }
+
+    /** The results of two takeovers can arrive in either order. A port without stored sessions has only the times. */
+    private boolean isLater(final FixSession other, final Logon logon, final SessionState state) {
+        return purpose.isPersistent()
+                ? other.store().term() > state.term()
+                : other.validLogon().sentAt().isAfter(logon.sentAt());
     }
 }

@@ -10,6 +10,13 @@ import quickfix.UnsupportedMessageType;
  * shared event loop and must not block.
  */
 public interface FixService {
+    /**
+     * Validates the fields of a Logon that are specific to this service, before the Logon has any effect.
+     *
+     * @throws io.unidatum.exchange.gateway.api.ApiException to refuse it.
+     */
+    default void check(final FixLogon logon) {}
+
     /** Called after logon, before the client's first application message. Messages can now be sent. */
     void onLogon(FixClient client);
 
@@ -28,6 +35,9 @@ public interface FixService {
      */
     void onMessage(FixClient client, Message message) throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType;
 
-    /** Called when the client has logged out or disconnected. No more messages can be sent. */
+    /** Called when the client has logged out or disconnected. Nothing can be sent, but cancels may still arrive. */
     void onLogout(FixClient client);
+
+    /** The last callback for a client. */
+    default void onClosed(final FixClient client) {}
 }

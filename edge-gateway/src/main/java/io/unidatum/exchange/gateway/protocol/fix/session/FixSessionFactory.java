@@ -2,17 +2,23 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import quickfix.Application;
 import quickfix.ConfigError;
 import quickfix.DataDictionary;
 import quickfix.DefaultSessionFactory;
+import quickfix.FieldException;
+import quickfix.FieldNotFound;
 import quickfix.FixVersions;
 import quickfix.Group;
+import quickfix.IncorrectDataFormat;
+import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageFactory;
 import quickfix.MessageUtils;
+import quickfix.Responder;
 import quickfix.Session;
 import quickfix.SessionFactory;
 import quickfix.SessionID;
@@ -21,8 +27,6 @@ import quickfix.field.BeginString;
 
 /** Creates QuickFIX/J sessions on demand, without per-client configuration. Thread safe. */
 final class FixSessionFactory {
-    private static final int MAX_LATENCY_S = 120;
-
     private final MessageFactory messages = new PlainMessages();
     private final AtomicLong made = new AtomicLong();
     private final String gateway = UUID.randomUUID().toString();
@@ -66,7 +70,18 @@ final class FixSessionFactory {
         return MessageUtils.parse(messages, dictionary, text);
     }
 
-    Session make(final String client, final SessionStore store, final Application application) {
+    /** Returns why a Logon does not agree with the dictionary, or null if it does. */
+    String validate(final Message logon) {
+        try {
+            dictionary.validate(logon);
+            return null;
+        } catch (final FieldNotFound | FieldException | IncorrectTagValue | IncorrectDataFormat ex) {
+            return "Invalid Logon message: " + ex.getMessage();
+        }
+    }
+
+    Session make(
+            final Logon logon, final SessionStore store, final Application application, final Responder transport) {
         final SessionSettings settings = new SessionSettings();
         settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
         settings.setString(Session.SETTING_NON_STOP_SESSION, "Y");
@@ -74,7 +89,8 @@ final class FixSessionFactory {
         // Clients that build order lists by hand rarely follow the dictionary's field order.
         settings.setString(Session.SETTING_VALIDATE_UNORDERED_GROUP_FIELDS, "N");
         settings.setString(Session.SETTING_TIMESTAMP_PRECISION, "MICROS");
-        settings.setString(Session.SETTING_MAX_LATENCY, Integer.toString(MAX_LATENCY_S));
+        settings.setString(
+                Session.SETTING_MAX_LATENCY, Long.toString(TimeUnit.MILLISECONDS.toSeconds(ClientClock.MAX_LAG_MS)));
         settings.setString(Session.SETTING_REJECT_MESSAGE_ON_UNHANDLED_EXCEPTION, "Y");
         settings.setString(Session.SETTING_PERSIST_MESSAGES, purpose.isPersistent() ? "Y" : "N");
         // QuickFIX/J registers sessions by id across the process. A unique qualifier lets a client reconnect before its
@@ -82,10 +98,14 @@ final class FixSessionFactory {
         final SessionID id = new SessionID(
                 FixVersions.BEGINSTRING_FIX44,
                 FixLogonCheck.COMP_ID,
-                client,
+                logon.key().compId(),
                 purpose.text() + "-" + gateway + "-" + made.incrementAndGet());
         try {
-            return new DefaultSessionFactory(application, own -> store, null, messages).create(id, settings);
+            final Session session =
+                    new DefaultSessionFactory(application, own -> store, null, messages).create(id, settings);
+            session.setHeartBeatInterval(logon.heartbeatS());
+            session.setResponder(transport);
+            return session;
         } catch (final ConfigError ex) {
             throw new IllegalStateException("cannot create a FIX session", ex);
         }

@@ -15,28 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves one FIX port: accepts connections up to the limits and drives their timers. */
 public final class FixVerticle extends VerticleBase {
     static final long TICK_MS = 250;
+    static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Time allowed for reading a client's last messages, and then for it to read ours. */
+    static final long LINGER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(FixVerticle.class);
-
-    private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
-
-    /** Time allowed for a client to read the Logout message before its socket is closed. */
-    private static final long LOGOUT_LINGER_MS = 2_000;
-
-    /**
-     * The longest process pause after which buffered input is still trusted. It is shorter than the deduplication
-     * window, because another gateway may have processed the client's orders during the pause.
-     */
-    private static final long MAX_STALL_NS = TimeUnit.SECONDS.toNanos(10);
-
-    /** Time allowed after such a pause for accepting the waiting connections and reading the waiting input. */
-    private static final long RESUME_MS = 1_000;
 
     private final String host;
     private final FixContext settings;
@@ -48,8 +39,6 @@ public final class FixVerticle extends VerticleBase {
     private final Set<FixConnection> connections = new HashSet<>();
     private FixLogonHandler logons;
     private NetServer server;
-    private long tickNs;
-    private boolean isResuming;
     private volatile int port;
 
     /** Dependencies shared by all sessions. */
@@ -87,14 +76,13 @@ public final class FixVerticle extends VerticleBase {
         return vertx.executeBlocking(() -> new FixSessionFactory(purpose)).compose(this::open);
     }
 
-    private Future<?> open(final FixSessionFactory maker) {
-        logons = new FixLogonHandler(this, purpose, parts, maker, context);
+    private Future<?> open(final FixSessionFactory factory) {
+        logons = new FixLogonHandler(this, purpose, new FixLogonCheck(parts.keys(), parts.testAccounts()), factory);
         final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
         server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=fix_not_connected reason={}", ex.toString()));
-        tickNs = System.nanoTime();
-        vertx.setPeriodic(TICK_MS, timer -> onTick());
+        vertx.setPeriodic(TICK_MS, timer -> List.copyOf(connections).forEach(FixConnection::onTick));
         return server.listen().onSuccess(listening -> port = listening.actualPort());
     }
 
@@ -102,16 +90,13 @@ public final class FixVerticle extends VerticleBase {
     public Future<?> stop() {
         List.copyOf(connections)
                 .forEach(connection -> connection.leave("this gateway is stopping: log on to another one"));
-        return vertx.timer(connections.isEmpty() ? 1 : LOGOUT_LINGER_MS / 2, TimeUnit.MILLISECONDS)
+        return vertx.timer(
+                        connections.isEmpty() ? TimeUnit.MILLISECONDS.toNanos(1) : LINGER_NS / 2, TimeUnit.NANOSECONDS)
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
     }
 
-    /**
-     * Whether the process has just resumed from a long pause. Input that waited meanwhile could repeat an order, or
-     * take a stored session back from another gateway. Neither can happen on the market data port.
-     */
-    boolean mayHaveStaleInput() {
-        return purpose.isPersistent() && (isResuming || System.nanoTime() - tickNs > MAX_STALL_NS);
+    KeyCheck keys() {
+        return parts.keys();
     }
 
     FixService service() {
@@ -130,56 +115,51 @@ public final class FixVerticle extends VerticleBase {
         return logons;
     }
 
-    /** Counts a new session if the limits allow it. Taking over an existing session is always allowed. */
-    boolean admit(final FixConnection connection) {
+    /** Runs a task on the port's event loop. May be called from any thread. */
+    void execute(final Runnable task) {
+        context.runOnContext(turn -> task.run());
+    }
 
-        int own = 0;
-        for (final FixConnection other : connections) {
-            if (other == connection || other.key() == null) {
-                continue;
-            }
-            if (other.key().equals(connection.key())) {
-                connection.channel().enter(sessionQuota, connection.address());
-                return true;
-            }
-            own += other.key().account() == connection.key().account() ? 1 : 0;
+    void schedule(final long delayMs, final Runnable task) {
+        vertx.setTimer(delayMs, timer -> task.run());
+    }
+
+    /** Runs a task after the event loop has polled its sockets again, which it does before a timer that a task sets. */
+    void afterNextRead(final Runnable task) {
+        execute(() -> schedule(1, task));
+    }
+
+    /** Counts a new session if the limits allow it. Taking over an existing session is always allowed. */
+    boolean admit(final FixConnection connection, final SessionState.Key key) {
+        final List<SessionState.Key> others = connections.stream()
+                .filter(other -> other != connection)
+                .flatMap(other -> other.key().stream())
+                .toList();
+        if (others.contains(key)) {
+            connection.channel().enter(sessionQuota, connection.address());
+            return true;
         }
+        final long own = others.stream()
+                .filter(other -> other.account() == key.account())
+                .count();
+        final LongStream accounts = others.stream().mapToLong(SessionState.Key::account);
         return own < settings.maxSessionsPerAccount
-                && parts.keys()
-                        .hasRoomInFirm(
-                                connection.key().account(),
-                                connections.stream()
-                                        .filter(other -> other != connection && other.key() != null)
-                                        .mapToLong(other -> other.key().account()),
-                                settings.maxSessionsPerAccount)
+                && parts.keys().hasRoomInFirm(key.account(), accounts, settings.maxSessionsPerAccount)
                 && connection.channel().tryEnter(sessionQuota, connection.address()) == null;
     }
 
-    /** Returns the other connections that are logged on to the same session. */
-    List<FixConnection> othersOf(final FixConnection connection) {
+    /** Returns the sessions of a key that are logged on here. There are two only for a moment after a takeover. */
+    List<FixSession> sessionsOf(final SessionState.Key key) {
         return connections.stream()
-                .filter(other -> other != connection && connection.key().equals(other.key()) && other.session() != null)
+                .flatMap(connection -> connection.session().stream())
+                .filter(session -> session.key().equals(key))
                 .toList();
     }
 
-    void onBegun(final FixConnection connection) {
-        LOGGER.info(
-                "event=fix_logon service={} account={} client={} key={} in={} out={}",
-                purpose.text(),
-                Long.toUnsignedString(connection.caller().account()),
-                connection.key().compId(),
-                Long.toUnsignedString(connection.caller().apiKeyId()),
-                connection.session().getExpectedTargetNum(),
-                connection.session().getExpectedSenderNum());
-    }
-
-    void forget(final FixConnection connection) {
+    /** Forgets a connection, and closes its socket after a delay even if the client has not read everything. */
+    void onClosed(final FixConnection connection, final NetSocket socket) {
         connections.remove(connection);
-    }
-
-    /** Closes a socket after a delay, even if the client has not read everything. */
-    void closeLater(final NetSocket socket) {
-        Sockets.closeAfter(vertx, socket, LOGOUT_LINGER_MS);
+        Sockets.closeAfter(vertx, socket, TimeUnit.NANOSECONDS.toMillis(LINGER_NS));
     }
 
     private void onConnected(final NetSocket socket) {
@@ -187,37 +167,17 @@ public final class FixVerticle extends VerticleBase {
         if (!parts.channels().admit(socket, pendingQuota, settings.tlsByProxy)) {
             return;
         }
-        final FixConnection connection = new FixConnection(this, context, socket, settings.tlsByProxy);
+        final FixConnection connection = new FixConnection(this, socket, settings.tlsByProxy);
         connections.add(connection);
         socket.exceptionHandler(ex -> LOGGER.debug("event=fix_error reason={}", ex.toString()));
-        socket.closeHandler(closed -> connection.onClosed());
+        socket.closeHandler(closed -> connection.onDisconnected());
         socket.handler(bytes -> {
             connection.onBytes(bytes);
             // Behind a proxy, the client's address arrives with the first bytes.
-            if (connection.key() == null && connection.channel().tryEnter(pendingQuota, connection.address()) != null) {
+            if (connection.isAwaitingLogon()
+                    && connection.channel().tryEnter(pendingQuota, connection.address()) != null) {
                 connection.end(null);
             }
         });
-    }
-
-    private void onTick() {
-        final long nowNs = System.nanoTime();
-        if (nowNs - tickNs > MAX_STALL_NS) {
-            // The event loop may run its overdue timers before it reads the input that arrived during the pause.
-            isResuming = true;
-            vertx.setTimer(RESUME_MS, timer -> isResuming = false);
-        }
-        tickNs = nowNs;
-        for (final FixConnection connection : List.copyOf(connections)) {
-            if (connection.session() == null) {
-                if (nowNs - connection.connectedNs() > LOGON_NS) {
-                    connection.end(null);
-                }
-            } else if (!parts.keys().isUnchanged(connection.caller())) {
-                connection.leave("the API key was changed: log on again");
-            } else {
-                connection.onTick();
-            }
-        }
     }
 }

@@ -4,7 +4,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
-import quickfix.MessageUtils;
 import quickfix.field.MsgType;
 
 /**
@@ -36,9 +35,9 @@ final class OrderGate {
         this.clock = clock;
     }
 
-    /** Returns whether an inbound message must wait until {@link #poll} returns true. */
-    boolean holds(final String message) {
-        if (isRefusing || hasJustCommitted.getAsBoolean() || !isGated(message)) {
+    /** Returns whether an inbound message of a type must wait until {@link #poll} returns true. */
+    boolean holds(final String type) {
+        if (isRefusing || hasJustCommitted.getAsBoolean() || !GATED.contains(type)) {
             return false;
         }
         probedNs = clock.nanoTime();
@@ -58,7 +57,7 @@ final class OrderGate {
             return wasHolding;
         }
         final long limitNs = hasCancelWaiting ? Math.min(maxWaitNs, MAX_CANCEL_DELAY_NS) : maxWaitNs;
-        isRefusing = isRefusing || probe.connection().isStoreLost() || clock.nanoTime() - probedNs >= limitNs;
+        isRefusing = isRefusing || probe.watch().isStoreLost() || clock.nanoTime() - probedNs >= limitNs;
         return wasHolding && isRefusing;
     }
 
@@ -67,29 +66,7 @@ final class OrderGate {
         maxWaitNs = 0;
     }
 
-    boolean isHolding() {
-        return probe != null && !isRefusing;
-    }
-
     boolean isRefusing() {
         return isRefusing;
-    }
-
-    static boolean isCancel(final String message) {
-        return MessageLimit.reducesRisk(typeOf(message));
-    }
-
-    static boolean isKeepAlive(final String message) {
-        final String type = typeOf(message);
-        return MsgType.HEARTBEAT.equals(type) || MsgType.TEST_REQUEST.equals(type);
-    }
-
-    private static boolean isGated(final String message) {
-        return GATED.contains(typeOf(message));
-    }
-
-    private static String typeOf(final String message) {
-        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
-        return type == null ? "" : type;
     }
 }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.protocol.fix.message.Notices;
-import io.vertx.core.Context;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -10,7 +9,6 @@ import quickfix.FieldNotFound;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
-import quickfix.Session;
 import quickfix.UtcTimestampPrecision;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.EndSeqNo;
@@ -33,20 +31,21 @@ final class Resend {
     private static final int CHUNK = 200;
     private static final long NO_ROOM_MS = 20;
 
-    private final FixConnection connection;
-    private final Sessions sessions;
-    private final Context loop;
+    private final FixVerticle port;
+    private final FixSession session;
     private final Message request;
+    private final Runnable onDone;
     private final int first;
     private int next;
     private int last;
 
-    Resend(final FixConnection connection, final Sessions sessions, final Context loop, final Message request) {
-        this.connection = connection;
-        this.sessions = sessions;
-        this.loop = loop;
+    /** {@code onDone} runs in a later task of the event loop, unless the session ends first. */
+    Resend(final FixVerticle port, final FixSession session, final Message request, final Runnable onDone) {
+        this.port = port;
+        this.session = session;
         this.request = request;
-        final int sent = connection.session().getExpectedSenderNum() - 1;
+        this.onDone = onDone;
+        final int sent = session.engine().getExpectedSenderNum() - 1;
         try {
             next = Math.max(1, request.getInt(BeginSeqNo.FIELD));
             last = request.getInt(EndSeqNo.FIELD);
@@ -60,30 +59,29 @@ final class Resend {
         }
     }
 
-    void next() {
-        if (connection.isEnded()) {
-            return;
-        }
+    void start() {
         if (last < next) {
-            connection.process(request);
+            session.process(request);
+            session.execute(onDone);
+        } else {
+            next();
+        }
+    }
+
+    private void next() {
+        if (!session.hasRoom()) {
+            port.schedule(NO_ROOM_MS, () -> session.execute(this::next));
             return;
         }
-        connection.pause();
-        if (!connection.hasRoom()) {
-            loop.owner().setTimer(NO_ROOM_MS, timer -> loop.runOnContext(turn -> next()));
-            return;
-        }
+        final Sessions sessions = port.sessions();
         final int end = Math.min(last, next + CHUNK - 1);
-        final CompletableFuture<List<String>> chunk = sessions.messages(connection.store(), next, end);
+        final CompletableFuture<List<String>> chunk = sessions.messages(session.store(), next, end);
         // Ask for the expiry last, so that it covers messages that were deleted during this resend.
         final CompletableFuture<Integer> expiry =
-                end == last ? sessions.lastExpiredAfter(chunk, connection.store()) : chunk.thenApply(messages -> 0);
-        expiry.whenComplete((lastExpired, failure) -> loop.runOnContext(turn -> {
-            if (connection.isEnded()) {
-                return;
-            }
+                end == last ? sessions.lastExpiredAfter(chunk, session.store()) : chunk.thenApply(messages -> 0);
+        expiry.whenComplete((lastExpired, failure) -> session.execute(() -> {
             if (failure != null) {
-                connection.end("your messages cannot be read right now: log on again in a moment");
+                session.end("your messages cannot be read right now: log on again in a moment");
             } else if (end == last) {
                 finish(chunk.join(), lastExpired);
             } else {
@@ -96,32 +94,30 @@ final class Resend {
     private void finish(final List<String> messages, final int lastExpired) {
         request.setInt(BeginSeqNo.FIELD, next);
         request.setInt(EndSeqNo.FIELD, last);
-        connection.store().load(messages);
-        connection.process(request);
+        session.store().load(messages);
+        session.process(request);
         if (lastExpired >= first) {
             // The gap fill alone would claim that nothing of importance was skipped.
-            connection.send(Notices.expired(lastExpired), 0);
+            session.send(Notices.expired(lastExpired), 0);
         }
-        connection.proceed();
+        onDone.run();
     }
 
     private void send(final List<String> messages, final int end) {
-        final Session session = connection.session();
         for (final String text : messages) {
             try {
-                final Message message = MessageUtils.parse(session, text);
-                fillTo(FixConnection.numberOf(message));
+                final Message message = MessageUtils.parse(session.engine(), text);
+                fillTo(Headers.number(message));
                 final Message.Header header = message.getHeader();
                 header.setString(OrigSendingTime.FIELD, header.getString(SendingTime.FIELD));
                 stamp(header);
-                connection.send(message.toString());
+                write(message);
                 next++;
             } catch (final InvalidMessage | FieldNotFound ex) {
                 throw new IllegalStateException("a stored message cannot be read", ex);
             }
         }
         fillTo(end + 1);
-        connection.outbox().release();
     }
 
     /** Sends a gap fill in place of session-level messages, which are never resent. */
@@ -129,20 +125,22 @@ final class Resend {
         if (next == number) {
             return;
         }
-        final Message fill = connection
-                .session()
-                .getMessageFactory()
-                .create(connection.id().getBeginString(), MsgType.SEQUENCE_RESET);
+        final Message fill =
+                session.engine().getMessageFactory().create(session.id().getBeginString(), MsgType.SEQUENCE_RESET);
         final Message.Header header = fill.getHeader();
-        header.setString(SenderCompID.FIELD, connection.id().getSenderCompID());
-        header.setString(TargetCompID.FIELD, connection.id().getTargetCompID());
+        header.setString(SenderCompID.FIELD, session.id().getSenderCompID());
+        header.setString(TargetCompID.FIELD, session.id().getTargetCompID());
         header.setInt(MsgSeqNum.FIELD, next);
         stamp(header);
         header.setUtcTimeStamp(OrigSendingTime.FIELD, now(), UtcTimestampPrecision.MICROS);
         fill.setBoolean(GapFillFlag.FIELD, true);
         fill.setInt(NewSeqNo.FIELD, number);
-        connection.send(fill.toString());
+        write(fill);
         next = number;
+    }
+
+    private void write(final Message message) {
+        session.outbox().add(message.toString(), session.store().last());
     }
 
     private static void stamp(final Message.Header header) {

@@ -19,28 +19,16 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * Accesses the PostgreSQL schema {@code fix}, through which all gateways share sessions. Each takeover increments the
- * session's term, and writes apply only if their term matches, which fences off the previous owner. Methods block.
+ * Accesses the PostgreSQL schema {@code fix}, through which all gateways share sessions. Writes apply only if
+ * they have the session's present term; see {@link SessionOwnership}. Methods block.
  * Thread safe.
  */
 final class SessionDatabase implements AutoCloseable {
     private static final String SCHEMA = "fix";
     private static final int CONNECTIONS = 3;
 
-    /**
-     * A commit that waits for an absent standby occupies its backend even after the client has given up. The lock makes
-     * later logons queue behind it, where they do end with their connections, so they cannot exhaust the server's.
-     */
-    private static final String TAKE_OVER = """
-            UPDATE fix.session SET term = term + 1, used_at = now()
-            WHERE service = ? AND account_id = ? AND comp_id = ?
-                AND (SELECT pg_advisory_xact_lock(hashtext('fix logon'), 0)) IS NOT NULL
-            RETURNING session_id, term, epoch, next_out, next_in, open_requests, journal_position""";
-
-    private static final String BEGIN = """
-            INSERT INTO fix.session (service, account_id, comp_id, journal_position) VALUES (?, ?, ?, ?)
-            ON CONFLICT (service, account_id, comp_id) DO UPDATE SET term = session.term + 1
-            RETURNING session_id, term, epoch, next_out, next_in, open_requests, journal_position""";
+    /** Replaces the pool's short timeout, which is meant for clients' requests. */
+    private static final int CLEANING_TIMEOUT_MS = 300_000;
 
     /** A writer with a stale term updates no session row, and therefore stores no messages or notes. */
     private static final String WRITE = """
@@ -78,12 +66,21 @@ final class SessionDatabase implements AutoCloseable {
             SELECT content FROM fix.message WHERE session_id = ? AND epoch = ? AND sequence BETWEEN ? AND ?
             ORDER BY sequence""";
 
-    private static final String NOTES = "SELECT name, value FROM fix.note WHERE session_id = ?";
-
+    /** A firm that has too many bytes of messages loses its oldest ones, whichever of its sessions they belong to. */
     private static final String FORGET = """
-            WITH deleted AS (
-              DELETE FROM fix.message m USING fix.session s WHERE m.session_id = s.session_id
-              AND (m.epoch < s.epoch OR m.sequence < s.next_out - ? OR m.sent_at < now() - ? * interval '1 day')
+            WITH sizes AS NOT MATERIALIZED (
+              SELECT coalesce(firm_id, account_id) AS firm, sent_at, octet_length(content) AS bytes
+              FROM fix.message JOIN fix.session USING (session_id)
+            ), excess AS (
+              SELECT session_id, until FROM fix.session JOIN (
+                SELECT firm, max(sent_at) AS until FROM (
+                  SELECT firm, sent_at, sum(bytes) OVER (PARTITION BY firm ORDER BY sent_at DESC) AS since FROM sizes
+                  WHERE firm = ANY (ARRAY(SELECT firm FROM sizes GROUP BY firm HAVING sum(bytes) > ?))) running
+                WHERE since > ? GROUP BY firm) full_firms ON firm = coalesce(firm_id, account_id)
+            ), deleted AS (
+              DELETE FROM fix.message m USING fix.session s LEFT JOIN excess USING (session_id)
+              WHERE m.session_id = s.session_id AND (m.epoch < s.epoch OR m.sequence < s.next_out - ?
+                OR m.sent_at < now() - ? * interval '1 day' OR m.sent_at <= excess.until)
               RETURNING m.session_id, m.epoch, m.sequence, m.epoch = s.epoch AS is_current
             )
             INSERT INTO fix.expiry (session_id, epoch, sequence)
@@ -107,14 +104,8 @@ final class SessionDatabase implements AutoCloseable {
         Migrations.apply(direct, SCHEMA);
     }
 
-    /** Takes a session over from its current owner, or returns null if it does not exist. */
-    SessionState takeOver(final SessionState.Key key) throws SQLException {
-        return state(TAKE_OVER, key.purpose().text(), key.account(), key.compId());
-    }
-
-    /** Creates a session that starts at the given event position. */
-    SessionState begin(final SessionState.Key key, final long position) throws SQLException {
-        return state(BEGIN, key.purpose().text(), key.account(), key.compId(), position);
+    SessionOwnership ownership(final int maxSessionsPerFirm) {
+        return new SessionOwnership(pool, maxSessionsPerFirm);
     }
 
     /** Returns the number of a session's last message that {@link #forget} has deleted, or 0. */
@@ -181,38 +172,17 @@ final class SessionDatabase implements AutoCloseable {
                 .forEach(write -> write.isStored().set(true));
     }
 
-    /** Deletes messages beyond the age limit or the per-session limit, and returns for how many sessions it did. */
-    int forget(final int maxMessages, final int maxDays) throws SQLException {
+    /** Deletes messages beyond a limit, and returns for how many sessions it did. */
+    int forget(final int maxPerSession, final int maxDays, final long maxBytesPerFirm) throws SQLException {
         try (Connection connection = pool.getConnection()) {
-            return Sql.change(connection, FORGET, maxMessages, maxDays);
+            connection.setNetworkTimeout(Runnable::run, CLEANING_TIMEOUT_MS);
+            return Sql.change(connection, FORGET, maxBytesPerFirm, maxBytesPerFirm, maxPerSession, maxDays);
         }
     }
 
     @Override
     public void close() {
         pool.close();
-    }
-
-    private SessionState state(final String sql, final Object... values) throws SQLException {
-        final List<SessionState> found = query(
-                sql,
-                row -> new SessionState(
-                        row.getLong(1),
-                        row.getLong(2),
-                        row.getInt(3),
-                        row.getInt(4),
-                        row.getInt(5),
-                        row.getString(6),
-                        row.getLong(7),
-                        new HashMap<>()),
-                values);
-        if (found.isEmpty()) {
-            return null;
-        }
-        // Read the notes after the takeover: the previous owner can write until then.
-        final SessionState state = found.get(0);
-        query(NOTES, row -> state.notes().put(row.getString(1), row.getString(2)), state.sessionId());
-        return state;
     }
 
     private <T> List<T> query(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {

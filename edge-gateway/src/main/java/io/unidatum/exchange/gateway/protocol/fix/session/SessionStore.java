@@ -19,7 +19,7 @@ final class SessionStore implements MessageStore {
 
     private final Date created = new Date();
     private final Consumer<SessionWrite> writer;
-    private final FixConnection connection;
+    private final StoreWatch watch;
     private final long sessionId;
     private final long term;
     private final OpenRequests requests;
@@ -34,8 +34,8 @@ final class SessionStore implements MessageStore {
     private int nextIn;
     private long position;
 
-    SessionStore(final FixConnection connection, final SessionState state, final Consumer<SessionWrite> writer) {
-        this.connection = connection;
+    SessionStore(final StoreWatch watch, final SessionState state, final Consumer<SessionWrite> writer) {
+        this.watch = watch;
         this.writer = writer;
         this.sessionId = state.sessionId();
         this.term = state.term();
@@ -84,6 +84,10 @@ final class SessionStore implements MessageStore {
     /** Preloads the messages for the next resend. */
     void load(final List<String> messages) {
         loaded = messages;
+    }
+
+    long term() {
+        return term;
     }
 
     int epoch() {
@@ -183,7 +187,7 @@ final class SessionStore implements MessageStore {
 
     private void write(final int sequence, final String message) {
         last = new SessionWrite(
-                connection,
+                watch,
                 new SessionState(
                         sessionId, term, epoch, nextOut, requests.known(), requests.toString(), position, newNotes),
                 sequence,

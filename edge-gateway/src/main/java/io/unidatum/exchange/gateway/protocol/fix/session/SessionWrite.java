@@ -9,5 +9,4 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param sequence number of the message, 0 if only the session's numbers are to be stored.
  * @param content null for messages that are never resent.
  */
-record SessionWrite(
-        FixConnection connection, SessionState state, int sequence, String content, AtomicBoolean isStored) {}
+record SessionWrite(StoreWatch watch, SessionState state, int sequence, String content, AtomicBoolean isStored) {}

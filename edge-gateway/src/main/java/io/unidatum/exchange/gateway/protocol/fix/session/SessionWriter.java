@@ -92,7 +92,7 @@ final class SessionWriter implements AutoCloseable {
         added.incrementAndGet();
         if (!queue.offer(write)) {
             added.decrementAndGet();
-            write.connection().onStoreLost();
+            write.watch().onStoreLost();
         }
     }
 
@@ -123,7 +123,7 @@ final class SessionWriter implements AutoCloseable {
                     queue.drainTo(batch, MAX_BATCH - 1);
                     final int count = batch.size();
                     // After a lost write, drop the connection's later writes too. Storing them would hide the gap.
-                    batch.removeIf(write -> write.connection().isStoreLost());
+                    batch.removeIf(write -> write.watch().isStoreLost());
                     final long startNs = System.nanoTime();
                     store(batch);
                     settle(count);
@@ -166,16 +166,15 @@ final class SessionWriter implements AutoCloseable {
                 isDone = clock.nanoTime() - failingSinceNs > TIMEOUT_NS;
             }
         }
-        final Map<FixConnection, Boolean> connections = new LinkedHashMap<>();
-        batch.forEach(
-                write -> connections.put(write.connection(), write.isStored().get()));
-        connections.forEach((connection, isStored) -> {
+        final Map<StoreWatch, Boolean> watches = new LinkedHashMap<>();
+        batch.forEach(write -> watches.put(write.watch(), write.isStored().get()));
+        watches.forEach((watch, isStored) -> {
             if (isStored) {
-                connection.onStored();
+                watch.onStored();
             } else if (!isFailing) {
-                connection.onTakenOver();
+                watch.onTakenOver();
             } else {
-                connection.onStoreLost();
+                watch.onStoreLost();
             }
         });
     }
@@ -188,18 +187,16 @@ final class SessionWriter implements AutoCloseable {
 
     /** Retries a rejected batch per connection, so that one bad message does not block other sessions. */
     private void storeSeparately(final List<SessionWrite> batch, final Exception refusal) throws InterruptedException {
-        final Map<FixConnection, List<SessionWrite>> parts = batch.stream()
-                .collect(Collectors.groupingBy(SessionWrite::connection, LinkedHashMap::new, Collectors.toList()));
+        final Map<StoreWatch, List<SessionWrite>> parts = batch.stream()
+                .collect(Collectors.groupingBy(SessionWrite::watch, LinkedHashMap::new, Collectors.toList()));
         if (parts.size() > 1) {
             for (final List<SessionWrite> part : parts.values()) {
                 store(part);
             }
         } else {
             LOGGER.error(
-                    "event=fix_message_refused session={}",
-                    batch.get(0).connection().key(),
-                    refusal);
-            batch.get(0).connection().onStoreLost();
+                    "event=fix_message_refused session={}", batch.get(0).watch().key(), refusal);
+            batch.get(0).watch().onStoreLost();
         }
     }
 

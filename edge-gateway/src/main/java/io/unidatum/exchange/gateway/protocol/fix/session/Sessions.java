@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
+import io.unidatum.exchange.gateway.protocol.fix.session.SessionOwnership.Origin;
 import io.unidatum.exchange.runtime.Daemons;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.agrona.concurrent.NanoClock;
@@ -31,39 +34,58 @@ public final class Sessions implements AutoCloseable {
 
     private static final int MAX_MESSAGES = 100_000;
     private static final int MAX_DAYS = 7;
+    private static final long MAX_BYTES_PER_FIRM = 4L << 30;
 
     private final SessionDatabase database;
+    private final SessionOwnership ownership;
     private final SessionWriter writer;
     private final NanoClock clock;
+    private final LongSupplier clusterTimeNs;
     private final Supplier<CompletableFuture<Long>> present;
     private final ThreadPoolExecutor executor;
 
     /** A session, and the event position up to which reports cannot be replayed; 0 if all can. */
-    record Opened(SessionState state, long archivedPosition) {}
+    record Opened(SessionState state, Origin origin, long archivedPosition) {}
 
     /** Creates the store. The database need not be available yet; the clock times its outages. */
-    public Sessions(final DataSource source, final NanoClock clock, final Supplier<CompletableFuture<Long>> present) {
+    public Sessions(
+            final DataSource source,
+            final FixContext settings,
+            final NanoClock clock,
+            final LongSupplier clusterTimeNs,
+            final Supplier<CompletableFuture<Long>> present) {
         this.database = new SessionDatabase(source);
+        this.ownership = database.ownership(settings.maxStoredSessionsPerFirm());
+        this.clusterTimeNs = clusterTimeNs;
         this.present = present;
         this.clock = clock;
         this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
-        this.writer = new SessionWriter(database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS)));
+        this.writer = new SessionWriter(
+                database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS, MAX_BYTES_PER_FIRM)));
     }
 
-    /** Creates a session or takes it over from any gateway. Non-persistent services always get a new one. */
-    CompletableFuture<Opened> open(final SessionState.Key key) {
-        if (!key.purpose().isPersistent()) {
-            return CompletableFuture.completedFuture(new Opened(SessionState.NEW, 0));
+    /**
+     * Creates a session or takes it over from any gateway. Non-persistent services always get a new one.
+     *
+     * @param isWanted whether the client is still waiting; called from another thread.
+     * @return fails with {@link FixLogonCheck.Refused} if the Logon does not fit the stored session.
+     */
+    CompletableFuture<Opened> open(final Logon logon, final long firm, final BooleanSupplier isWanted) {
+        if (!logon.key().purpose().isPersistent()) {
+            return CompletableFuture.completedFuture(new Opened(SessionState.NEW, Origin.CREATED, 0));
         }
+        // The term also serves as the fencing token of cancel on disconnect, and those count the cluster's seconds.
+        final long minTerm = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(clusterTimeNs.getAsLong()));
         return run(() -> {
             // The final sequence numbers of the client's previous connection may not be stored yet.
             if (!writer.awaitSettled(START_MS)) {
                 throw new SQLException("timed out waiting for the migration or for earlier writes");
             }
-            final SessionState known = database.takeOver(key);
-            return known != null
-                    ? new Opened(known, database.archivedPosition())
-                    : new Opened(database.begin(key, presentPosition()), 0);
+            // Read this first, so that its failure cannot follow a takeover.
+            final long archivedPosition = database.archivedPosition();
+            final SessionOwnership.Owned owned = ownership.acquire(
+                    new SessionOwnership.Claim(logon, firm, minTerm, isWanted), this::presentPosition);
+            return new Opened(owned.state(), owned.origin(), owned.origin() == Origin.RESUMED ? archivedPosition : 0);
         });
     }
 
@@ -88,7 +110,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     void write(final SessionWrite write) {
-        if (write.connection().key().purpose().isPersistent()) {
+        if (write.watch().key().purpose().isPersistent()) {
             writer.add(write);
         } else {
             write.isStored().set(true);
@@ -102,8 +124,15 @@ public final class Sessions implements AutoCloseable {
         database.close();
     }
 
-    private long presentPosition() throws InterruptedException, ExecutionException, TimeoutException {
-        return present.get().get(PRESENT_SECONDS, TimeUnit.SECONDS);
+    private long presentPosition() throws SQLException {
+        try {
+            return present.get().get(PRESENT_SECONDS, TimeUnit.SECONDS);
+        } catch (final ExecutionException | TimeoutException ex) {
+            throw new SQLException("the end of the event journal is not known", ex);
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("the gateway is stopping", ex);
+        }
     }
 
     private <T> CompletableFuture<T> run(final Callable<T> work) {
@@ -112,6 +141,8 @@ public final class Sessions implements AutoCloseable {
             executor.execute(() -> {
                 try {
                     future.complete(work.call());
+                } catch (final FixLogonCheck.Refused ex) {
+                    future.completeExceptionally(ex);
                 } catch (final Exception ex) {
                     LOGGER.warn("event=fix_session_unavailable reason={}", ex.toString());
                     future.completeExceptionally(ex);

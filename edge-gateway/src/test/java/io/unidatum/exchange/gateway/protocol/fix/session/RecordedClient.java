@@ -84,6 +84,16 @@ public final class RecordedClient implements FixClient {
     }
 
     @Override
+    public long fencingToken() {
+        return 1;
+    }
+
+    @Override
+    public long toLocalMs(final long clientMs) {
+        return clientMs;
+    }
+
+    @Override
     public Message logon() {
         return logon;
     }

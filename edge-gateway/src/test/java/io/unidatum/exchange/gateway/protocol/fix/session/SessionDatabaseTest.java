@@ -1,11 +1,19 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.gateway.protocol.fix.session.SessionOwnership.Origin;
 import java.sql.SQLException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
+import quickfix.Message;
+import quickfix.UtcTimestampPrecision;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.SendingTime;
 
 class SessionDatabaseTest {
     private final TestPostgres postgres = TestPostgres.shared();
@@ -33,9 +41,60 @@ class SessionDatabaseTest {
                     .containsExactlyInAnyOrder("7 ORDER b 42", "7 LIST l 50");
             assertThat(database.lastExpired(1, 1)).isEqualTo(3);
 
-            database.forget(2, 7);
+            database.forget(2, 7, 1_000);
             assertThat(database.lastExpired(1, 1)).isEqualTo(6);
             assertThat(database.lastExpired(1, 2)).isZero();
         }
+    }
+
+    @Test
+    void shouldDeleteTheOldestMessagesOfAFirmThatHasTooMany() throws SQLException {
+        try (SessionDatabase database = new SessionDatabase(postgres.connections(name))) {
+            database.migrate();
+            postgres.execute(name, """
+                    INSERT INTO fix.session (service, account_id, firm_id, comp_id, journal_position)
+                    VALUES ('orders', 7, NULL, 'MASTER', 1), ('orders', 8, 7, 'SUB', 1), ('orders', 9, 9, 'OTHER', 1);
+                    INSERT INTO fix.message
+                    SELECT s, 1, n, now() - (10 - n) * interval '1 minute', 'ten bytes.'
+                    FROM generate_series(1, 3) s, generate_series(1, 4) n""");
+
+            database.forget(100, 7, 40);
+
+            assertThat(postgres.query(name, "SELECT concat(session_id, ':', sequence) FROM fix.message"))
+                    .containsExactlyInAnyOrder("1:3", "1:4", "2:3", "2:4", "3:1", "3:2", "3:3", "3:4");
+            assertThat(database.lastExpired(2, 1)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void shouldReplaceOnlyAnUnusedSessionOfAFirmThatHasTooMany() throws Exception {
+        try (SessionDatabase database = new SessionDatabase(postgres.connections(name))) {
+            database.migrate();
+            final SessionOwnership sessions = database.ownership(2);
+            assertThat(logOn(sessions, 7, "A")).isEqualTo(Origin.CREATED);
+            assertThat(logOn(sessions, 8, "B")).isEqualTo(Origin.CREATED);
+            assertThatThrownBy(() -> logOn(sessions, 8, "C")).hasMessageContaining("has used 2 sessions");
+            assertThat(logOn(sessions, 8, "B")).isEqualTo(Origin.RESUMED);
+            postgres.execute(name, """
+                    UPDATE fix.session SET used_at = now() - interval '1 hour' WHERE comp_id = 'A';
+                    INSERT INTO fix.message (session_id, epoch, sequence, content) VALUES (1, 1, 1, 'x')""");
+
+            assertThat(logOn(sessions, 8, "C")).isEqualTo(Origin.CREATED_AT_LIMIT);
+
+            assertThat(postgres.query(name, "SELECT comp_id FROM fix.session")).containsExactlyInAnyOrder("B", "C");
+            assertThat(postgres.query(name, "SELECT content FROM fix.message")).isEmpty();
+        }
+    }
+
+    /** Logs an account of firm 7 on. */
+    private static Origin logOn(final SessionOwnership sessions, final long account, final String compId)
+            throws SQLException, FixLogonCheck.Refused {
+        final Message message = new Message();
+        message.getHeader().setInt(MsgSeqNum.FIELD, 1);
+        message.getHeader()
+                .setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), UtcTimestampPrecision.MICROS);
+        final Logon logon = new Logon(message, new SessionState.Key(FixPurpose.ORDERS, account, compId), null, 0, null);
+        return sessions.acquire(new SessionOwnership.Claim(logon, 7, 1, () -> true), () -> 1)
+                .origin();
     }
 }
