@@ -5,6 +5,7 @@ info:
   description: >-
     Every operation, parameter and field of the REST API. /docs/rest-api explains how to use them.
     Amounts are decimal strings in responses, strings or numbers in requests; ids are strings.
+    A request without a signature may state its time in X-Client-Time, in milliseconds since 1970, and then expires 10 s later.
 servers:
   - url: http://localhost:8000
 
@@ -1789,6 +1790,7 @@ components:
       properties:
         account: {type: string}
         cancelled_orders: {type: integer, format: int64}
+        spared_orders: {type: integer, format: int64, description: "Present if the request was late, and left open orders that were placed after its time. It counts up to 100 of them for each account"}
         sequence: {type: integer, format: int64}
     Quotes:
       type: object

@@ -143,6 +143,11 @@ public final class EdgeGateway implements AutoCloseable {
         return rest.loop();
     }
 
+    /** Exposed for tests that stall the WebSocket port's event loop. */
+    public Context webSocketLoop() {
+        return webSocket.loop();
+    }
+
     /** Exposed for tests that make the view skip events. */
     public AccountFeed feed() {
         return views.feed();

@@ -174,13 +174,15 @@ public final class OrderService {
                         symbol == null ? 0 : parser.instrument(symbol).instrumentId(),
                         side == null ? Side.NULL_VAL : AccountRequests.side(side),
                         withSubAccounts)
-                .thenApply(result -> new Response(
-                        200,
-                        Json.object()
-                                .put("account", Long.toUnsignedString(origin.account()))
-                                .put("cancelled_orders", AccountCommands.cancelledBy(result))
-                                .put("sequence", result.sequence()),
-                        result.replayed()));
+                .thenApply(result -> {
+                    final ObjectNode json = Json.object()
+                            .put("account", Long.toUnsignedString(origin.account()))
+                            .put("cancelled_orders", AccountCommands.cancelledBy(result));
+                    if (AccountCommands.sparedBy(result) > 0) {
+                        json.put("spared_orders", AccountCommands.sparedBy(result));
+                    }
+                    return new Response(200, json.put("sequence", result.sequence()), result.replayed());
+                });
     }
 
     /** Replaces the quotes in the market that the field symbol names. */

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.ListCancel;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
@@ -89,7 +90,11 @@ record SpotOrderLists(Core core, IdempotentOrders once, SpotOrderQueries orders,
                         throw SpotTrading.rejected();
                     }
                     final OrderRecord open = ListCancel.target(whole).orElseThrow(SpotTrading::rejected);
-                    return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
+                    final CommandOrigin origin = request.origin();
+                    if (target.name().orderId() == 0) {
+                        core.entry().requireNotSpared(origin, whole.get(0));
+                    }
+                    return core.entry().cancel(origin, OrderRef.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> whole(
                         request.account(),

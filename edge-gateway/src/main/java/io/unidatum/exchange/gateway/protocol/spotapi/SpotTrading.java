@@ -177,7 +177,22 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 ? Failures.attempt(() -> aliases.cancel(request.origin(), target.name(), (origin, order) -> core.entry()
                         .cancel(origin, order, instrument)))
                 : found(request, target, restriction, restriction == null)
+                        .thenCompose(name -> unlessSpared(request, target, name))
                         .thenCompose(name -> core.entry().cancel(request.origin(), name, instrument));
+    }
+
+    /** The cluster never spares an order that is named by its id, so the gateway must do so where it chose that id. */
+    private CompletableFuture<OrderRef> unlessSpared(
+            final Request request, final SpotTarget target, final OrderRef found) {
+        if (found.orderId() == target.name().orderId() || !request.time().isLate(System.currentTimeMillis())) {
+            return CompletableFuture.completedFuture(found);
+        }
+        return core.readModel().orderNow(request.account(), found.orderId(), "").thenApply(known -> {
+            if (known != null) {
+                core.entry().requireNotSpared(request.origin(), known);
+            }
+            return found;
+        });
     }
 
     /** Cancels all orders in a market and lists the newest in the response. */

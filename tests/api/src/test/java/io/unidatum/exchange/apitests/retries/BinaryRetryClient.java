@@ -36,21 +36,25 @@ final class BinaryRetryClient implements RetryClient {
 
     private final RawBinaryClient client;
     private final Trader trader;
+    private long validUntilNs;
 
     BinaryRetryClient(final int port, final Trader trader) throws IOException {
         this.trader = trader;
+        validUntil(trader.createdMs() + OrderEntry.DEDUPLICATION_WINDOW.toMillis());
         client = new RawBinaryClient(port);
         client.write(client.logon(0, null, trader.account()));
         assertThat(client.next().templateId()).isNotEqualTo(RejectDecoder.TEMPLATE_ID);
     }
 
+    void validUntil(final long clusterMs) {
+        validUntilNs = TimeUnit.MILLISECONDS.toNanos(clusterMs);
+    }
+
     @Override
     public Supplier<Response> send(final Write write, final Attempt attempt) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
-        final CommandEncoder command = new CommandEncoder(buffer, 0)
-                .requestId(trader.account(), 0)
-                .validUntil(
-                        TimeUnit.MILLISECONDS.toNanos(trader.createdMs()) + OrderEntry.DEDUPLICATION_WINDOW.toNanos());
+        final CommandEncoder command =
+                new CommandEncoder(buffer, 0).requestId(trader.account(), 0).validUntil(validUntilNs);
         encode(write, command);
         client.write(RawBinaryClient.framed(buffer, command.offset() + command.length()));
         return () -> {

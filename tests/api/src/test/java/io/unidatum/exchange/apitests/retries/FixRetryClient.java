@@ -22,7 +22,11 @@ final class FixRetryClient implements RetryClient {
     private final RawFixClient client;
 
     FixRetryClient(final int port, final long account) {
-        client = new RawFixClient(port, "RETRY" + account);
+        this(port, "RETRY" + account, account);
+    }
+
+    FixRetryClient(final int port, final String name, final long account) {
+        client = new RawFixClient(port, name);
         assertThat(client.logOn(account)).contains("|35=A|");
     }
 

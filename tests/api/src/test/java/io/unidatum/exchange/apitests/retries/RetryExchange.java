@@ -3,6 +3,7 @@ package io.unidatum.exchange.apitests.retries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.BinaryTrader;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
@@ -75,6 +76,8 @@ final class RetryExchange implements AutoCloseable {
             books.configure(ctx);
             ctx.fix.port = 0;
             ctx.binary.port = 0;
+            // Tests can then pause the whole REST port by blocking one loop.
+            ctx.restEventLoops = 1;
             ctx.testAccountCount = 10_000;
             ctx.limits.orderTimeout = orderTimeout;
             ctx.limits.leaderTimeout = PATIENCE;
@@ -135,7 +138,7 @@ final class RetryExchange implements AutoCloseable {
 
     RetryClient connect(final Protocol protocol, final EdgeGateway gateway, final Trader trader) throws IOException {
         catchUp(gateway);
-        final long apiKey = trader.account() + API_KEY_OFFSET;
+        final long apiKey = apiKeyOf(trader.account());
         final SpotApiClient spot = new SpotApiClient(gateway.restPort(), apiKey);
         return switch (protocol) {
             case REST -> new JsonRetryClient(new RestClient(gateway.restPort()).as(trader.account()), null, trader);
@@ -145,6 +148,20 @@ final class RetryExchange implements AutoCloseable {
             case SPOT -> new SpotRetryClient(spot, null, apiKey);
             case SPOT_WS -> new SpotRetryClient(spot, WsClient.connect(gateway.webSocketPort(), "/ws-api/v3"), apiKey);
         };
+    }
+
+    /** Only the traders of the Binance-compatible API have a key. */
+    static long apiKeyOf(final long account) {
+        return account + API_KEY_OFFSET;
+    }
+
+    /** Returns an account's orders, after the gateway has caught up with the cluster. */
+    JsonNode orders(final Trader trader, final String status) {
+        catchUp(first);
+        return rest(trader.account())
+                .get("/api/v1/orders?status=" + status)
+                .json()
+                .get("orders");
     }
 
     RestClient rest(final long account) {
