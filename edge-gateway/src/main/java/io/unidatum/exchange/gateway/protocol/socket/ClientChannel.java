@@ -126,7 +126,7 @@ public final class ClientChannel {
         abortAfter(linger);
     }
 
-    private void abortAfter(final Duration linger) {
+    void abortAfter(final Duration linger) {
         final ScheduledFuture<?> timer =
                 channel.eventLoop().schedule(this::abort, linger.toMillis(), TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(closed -> timer.cancel(false));

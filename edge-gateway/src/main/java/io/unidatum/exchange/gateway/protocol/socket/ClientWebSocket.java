@@ -24,6 +24,7 @@ public class ClientWebSocket {
     private static final int MAX_COMMANDS = 200;
     private static final int RESERVED_COMMANDS = 1_000;
     private static final int MAX_MARK_DIGITS = 18;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
 
     private final ServerWebSocket socket;
     private final ClientChannel channel;
@@ -64,12 +65,12 @@ public class ClientWebSocket {
         socket.textMessageHandler(text -> handler.accept(text, age.onInput()));
     }
 
-    /** Applies back pressure, unless the client has gone and only its remaining input matters. */
+    /** Applies back pressure, unless the socket is closing and only its remaining input matters. */
     public final void suspendReading() {
         channel.inputAge().onSuspended();
         socket.pause();
         // Checked last, because the socket's own loop may lose the output at any time.
-        if (channel.isOutputLost() || socket.isClosed()) {
+        if (!isOpen()) {
             resumeReading();
         }
     }
@@ -193,6 +194,11 @@ public class ClientWebSocket {
         if (!isClosing && !socket.isClosed()) {
             isClosing = true;
             socket.close(status, reason);
+            if (channel.inputAge().isSuspended()) {
+                // Cancels may be waiting. Reading keeps the idle timer from ending the connection, so another one must.
+                resumeReading();
+                channel.abortAfter(CLOSE_TIMEOUT);
+            }
         }
     }
 }

@@ -82,6 +82,10 @@ public final class InputAge {
         }
     }
 
+    synchronized boolean isSuspended() {
+        return isSuspended;
+    }
+
     /** Whether there have been delays that neither are cleared nor will be by a mark that is under way. */
     synchronized boolean needsMark() {
         return delaysNs(loop.now()) - Math.max(clearedNs, markedNs) > PROBE_NS;

@@ -129,6 +129,17 @@ class WaitingInputTest {
         await().untilAsserted(() -> assertThat(ages).hasSize(5));
     }
 
+    @Test
+    void shouldReadASuspendedSocketWhenTheGatewayClosesIt() {
+        blockLoop(() -> accepted.join().suspendReading()).run();
+        final Runnable resume =
+                blockLoop(() -> accepted.join().close(ClientWebSocket.TRY_AGAIN_LATER, "SLOW_CONSUMER"));
+        send(50);
+        resume.run();
+
+        await().untilAsserted(() -> assertThat(ages).hasSize(50));
+    }
+
     /** Returns the action that lets the loop go on. The loop then runs the given one before it reads. */
     private Runnable blockLoop(final Runnable first) {
         final CompletableFuture<Void> blocked = new CompletableFuture<>();
