@@ -84,6 +84,17 @@
         <field name="MinPriceIncrement" required="N"/>
       </group>
     </message>
+    <message name="SecurityStatusRequest" msgtype="e" msgcat="app">
+      <field name="SecurityStatusReqID" required="Y"/>
+      <field name="Symbol" required="Y"/>
+      <field name="SubscriptionRequestType" required="Y"/>
+    </message>
+    <message name="SecurityStatus" msgtype="f" msgcat="app">
+      <field name="SecurityStatusReqID" required="Y"/>
+      <field name="Symbol" required="Y"/>
+      <field name="SecurityTradingStatus" required="Y"/>
+      <field name="Text" required="N"/>
+    </message>
     <message name="MarketDataRequest" msgtype="V" msgcat="app">
       <field name="MDReqID" required="Y"/>
       <field name="SubscriptionRequestType" required="Y"/>
@@ -148,6 +159,8 @@
       <value enum="B" description="NEWS"/>
       <value enum="x" description="SECURITY_LIST_REQUEST"/>
       <value enum="y" description="SECURITY_LIST"/>
+      <value enum="e" description="SECURITY_STATUS_REQUEST"/>
+      <value enum="f" description="SECURITY_STATUS"/>
       <value enum="V" description="MARKET_DATA_REQUEST"/>
       <value enum="Y" description="MARKET_DATA_REQUEST_REJECT"/>
       <value enum="W" description="MARKET_DATA_SNAPSHOT_FULL_REFRESH"/>
@@ -210,6 +223,13 @@
       <value enum="8" description="UNSUPPORTED_MDENTRYTYPE"/>
     </field>
     <field number="320" name="SecurityReqID" type="STRING"/>
+    <field number="324" name="SecurityStatusReqID" type="STRING"/>
+    <field number="326" name="SecurityTradingStatus" type="INT">
+      <value enum="2" description="TRADING_HALT"/>
+      <value enum="17" description="READY_TO_TRADE"/>
+      <value enum="18" description="NOT_AVAILABLE_FOR_TRADING"/>
+      <value enum="21" description="PRE_OPEN"/>
+    </field>
     <field number="369" name="LastMsgSeqNumProcessed" type="SEQNUM"/>
     <field number="371" name="RefTagID" type="INT"/>
     <field number="372" name="RefMsgType" type="STRING"/>

@@ -12,7 +12,7 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.MDReqID;
 import quickfix.field.MsgType;
 
-/** Serves FIX requests for market data and security lists. */
+/** Serves FIX requests for market data, security lists and statuses. */
 public final class MarketDataService implements FixService {
     private final InstrumentDirectory instruments;
     private final MarketSubscriptions subscriptions;
@@ -40,7 +40,8 @@ public final class MarketDataService implements FixService {
         switch (message.getHeader().getString(MsgType.FIELD)) {
             case MsgType.MARKET_DATA_REQUEST -> onRequest(client, message);
             case MsgType.SECURITY_LIST_REQUEST -> client.send(SymbolList.respond(message, instruments), 0);
-            default -> throw new UnsupportedMessageType();
+            case MsgType.SECURITY_STATUS_REQUEST -> client.send(SymbolStatus.respond(message, instruments), 0);
+default -> throw new UnsupportedMessageType();
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import quickfix.DataDictionary;
 import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.IncorrectTagValue;
@@ -33,20 +34,7 @@ import quickfix.field.MsgType;
 /** Compares the books, best prices and trades that a FIX client receives with a reference book. */
 class MarketDataServiceTest {
     private static final long ONE = 100_000_000L;
-    private static final Instrument DEC_USD = new Instrument(
-            1,
-            "DEC/USD",
-            1,
-            2,
-            "DEC",
-            "USD",
-            ONE / 100,
-            ONE / 10,
-            1_000 * ONE,
-            1,
-            InstrumentStatus.OPEN,
-            0,
-            Instrument.CollarRules.NONE);
+    private static final Instrument DEC_USD = decUsd(InstrumentStatus.OPEN);
 
     private final Queue<Runnable> loop = new ConcurrentLinkedQueue<>();
     private final MarketHub hub = TestHubs.withoutOrders();
@@ -180,7 +168,26 @@ class MarketDataServiceTest {
         assertThatThrownBy(() -> ask(message(MsgType.ORDER_SINGLE))).isInstanceOf(UnsupportedMessageType.class);
     }
 
-    private String rejected(final Message request) throws Exception {
+    @Test
+void shouldTellThatAMarketRefusesOrders() throws Exception {
+final Message request = message(MsgType.SECURITY_STATUS_REQUEST);
+request.setString(324, "now");
+request.setString(55, "DECUSD");
+request.setChar(263, '0');
+ask(request);
+instruments.replace(List.of(decUsd(InstrumentStatus.CANCEL_ONLY)));
+ask(request);
+
+assertThat(client.received.poll().getInt(326)).isEqualTo(17);
+final Message status = client.received.poll();
+assertThat(status.getString(324) + " " + status.getInt(326) + " " + status.getString(58)).isEqualTo("now 18 cancel_only");
+final DataDictionary dictionary = new DataDictionary("fix/market-data.xml");
+dictionary.validate(request, true);
+request.setChar(263, '1');
+assertThatThrownBy(() -> ask(request)).isInstanceOf(IncorrectTagValue.class);
+}
+
+private String rejected(final Message request) throws Exception {
         ask(request);
         final Message reject = client.received.poll();
         assertThat(reject.getHeader().getString(MsgType.FIELD)).isEqualTo(MsgType.MARKET_DATA_REQUEST_REJECT);
@@ -210,6 +217,21 @@ class MarketDataServiceTest {
             books.get(message.getString(262)).take(message);
         }
     }
+
+    private static Instrument decUsd(final InstrumentStatus status) { return new Instrument(
+            1,
+            "DEC/USD",
+            1,
+            2,
+            "DEC",
+            "USD",
+            ONE / 100,
+            ONE / 10,
+            1_000 * ONE,
+            1,
+            status,
+            0,
+            Instrument.CollarRules.NONE); }
 
     private static Message message(final String type) {
         final Message message = new Message();
