@@ -1,14 +1,15 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.book.BookOrder;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OverdueOrders;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -37,18 +38,39 @@ public final class OverdueRemoval {
     /** Removes the overdue orders that an order which is about to be matched could reach. */
     void clearWayOf(final EngineOrder taker) {
         final Instrument instrument = taker.instrument;
-        clearWay(instrument, taker.account, taker.side(), instrument.price(taker.price()), taker.leaves());
+        if (!isMatching(instrument)) {
+            return;
+        }
+        final long limit = instrument.price(taker.price());
+        // A fill-or-kill order may walk the book without trading, and is killed if it needs more orders than these.
+        long steps = taker.timeInForce() == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE;
+        long missing = taker.leaves();
+        EngineOrder maker = first(instrument, taker.side().opposite(), limit);
+        for (; maker != null && missing > 0 && steps > 0; maker = next(maker, limit)) {
+            if (!collect(maker)) {
+                steps--;
+                missing -= isCertainToTrade(maker, taker) ? maker.visible() : 0;
+            }
+        }
+        removeCollected();
     }
 
     /**
-     * Removes the overdue orders ahead of the first one with which an account could trade, so that the best opposite
-     * price within the limit is a real one.
+     * Removes the overdue orders ahead of the first valid one of another account, so that the best opposite price
+     * within the limit is a real one, even if the account replaces its own orders.
      *
      * @param side the side of the account's order.
      * @param limit its worst price, in protocol units.
      */
     public void clearTop(final Instrument instrument, final Account account, final BookSide side, final long limit) {
-        clearWay(instrument, account, side, limit, 1);
+        if (!isMatching(instrument)) {
+            return;
+        }
+        EngineOrder maker = first(instrument, side.opposite(), limit);
+        while (maker != null && (collect(maker) || maker.account == account)) {
+            maker = next(maker, limit);
+        }
+        removeCollected();
     }
 
     /** Removes the overdue orders from the part of a book that is crossed. */
@@ -57,8 +79,8 @@ public final class OverdueRemoval {
             final long bid = instrument.price(instrument.book.best(BookSide.BUY).price());
             final long ask =
                     instrument.price(instrument.book.best(BookSide.SELL).price());
-            collect(instrument, null, BookSide.BUY, ask, Long.MAX_VALUE);
-            collect(instrument, null, BookSide.SELL, bid, Long.MAX_VALUE);
+            collectAll(instrument, BookSide.BUY, ask);
+            collectAll(instrument, BookSide.SELL, bid);
             removeCollected();
         }
     }
@@ -93,44 +115,53 @@ public final class OverdueRemoval {
         return false;
     }
 
-    private void clearWay(
-            final Instrument instrument,
-            final Account account,
-            final BookSide side,
-            final long limit,
-            final long lots) {
-        if (MarketStatus.trades(instrument.status) && !instrument.isClosedByPurge()) {
-            collect(instrument, account.master, side.opposite(), limit, lots);
-            removeCollected();
-        }
+    private static boolean isMatching(final Instrument instrument) {
+        return MarketStatus.trades(instrument.status) && !instrument.isClosedByPurge();
     }
 
-    /** Walks one side from its best price, up to a limit or until enough lots are certain to trade with the firm. */
-    private void collect(
-            final Instrument instrument, final Account firm, final BookSide side, final long limit, final long lots) {
-        long missing = lots;
-        PriceLevel level = instrument.book.best(side);
-        while (level != null && missing > 0 && isWithin(side, instrument.price(level.price()), limit)) {
-            for (BookOrder next = level.first(); next != null && missing > 0; next = next.behind()) {
-                final EngineOrder maker = (EngineOrder) next;
-                if (overdue.firstAffecting(maker) != null) {
-                    ids.addLong(maker.id);
-                } else if (firm != null && isCertainToTrade(maker, firm)) {
-                    missing -= maker.visible();
-                }
-            }
-            level = instrument.book.worse(side, level);
-        }
+    /** Returns the best order of a side, or null if there is none within the limit. */
+    private static EngineOrder first(final Instrument instrument, final BookSide side, final long limit) {
+        return firstWithin(instrument, side, instrument.book.best(side), limit);
     }
 
-    private static boolean isWithin(final BookSide makerSide, final long price, final long limit) {
-        return makerSide == BookSide.SELL ? price <= limit : price >= limit;
+    /** Returns the order that follows in price-time priority, or null if there is none within the limit. */
+    private static EngineOrder next(final EngineOrder order, final long limit) {
+        if (order.behind() != null) {
+            return (EngineOrder) order.behind();
+        }
+        final Instrument instrument = order.instrument;
+        final PriceLevel level = instrument.book.level(order.side(), order.price());
+        return firstWithin(instrument, order.side(), instrument.book.worse(order.side(), level), limit);
+    }
+
+    private static EngineOrder firstWithin(
+            final Instrument instrument, final BookSide side, final PriceLevel level, final long limit) {
+        if (level == null) {
+            return null;
+        }
+        final long price = instrument.price(level.price());
+        return (side == BookSide.SELL ? price <= limit : price >= limit) ? (EngineOrder) level.first() : null;
+    }
+
+    /** Notes a resting order for removal if it is affected, and returns whether it is. */
+    private boolean collect(final EngineOrder order) {
+        final boolean isAffected = overdue.firstAffecting(order) != null;
+        if (isAffected) {
+            ids.addLong(order.id);
+        }
+        return isAffected;
+    }
+
+    private void collectAll(final Instrument instrument, final BookSide side, final long limit) {
+        for (EngineOrder order = first(instrument, side, limit); order != null; order = next(order, limit)) {
+            collect(order);
+        }
     }
 
     /** Self-trade prevention, the reduce-only rule and a fill of its other leg can each remove a maker untraded. */
-    private static boolean isCertainToTrade(final EngineOrder maker, final Account firm) {
-        return maker.account.master != firm
-                && !maker.isGuarded()
+    private boolean isCertainToTrade(final EngineOrder maker, final EngineOrder taker) {
+        return maker.account.master != taker.account.master
+                && (!maker.isGuarded() || ReduceOnly.allowedLots(state.positions, maker) >= taker.leaves())
                 && (maker.linked == null || !maker.linked.isResting());
     }
 

@@ -21,6 +21,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -115,6 +116,22 @@ class OverdueOrdersTest {
 
         assertThat(response.status()).isEqualTo(OrderStatus.CANCELLED);
         assertThat(machine.tradeCount()).isZero();
+    }
+
+    @Test
+    void shouldSearchNoFurtherForAFillOrKillOrderThanItMayTrade() {
+        for (int i = 0; i < ProtocolLimits.MAX_ORDERS_SEARCHED; i++) {
+            market.sell("1", "100");
+        }
+        place(HOARDER, expiring(SELL, "101"));
+        market.sell("1000", "101");
+        fallBehind();
+
+        final Response response =
+                exchange.trade(TAKER, limit(BUY, "5000", "101").in(TimeInForce.FOK));
+
+        assertThat(events("traded", "cancelled"))
+                .containsExactly("cancelled " + response.orderId() + " 5000 FILL_OR_KILL");
     }
 
     @Test

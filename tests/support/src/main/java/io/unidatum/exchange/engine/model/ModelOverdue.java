@@ -5,6 +5,7 @@ import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
@@ -55,11 +56,25 @@ final class ModelOverdue {
     }
 
     void clearWayOf(final ModelOrder taker) {
-        clear(taker.instrument, taker.account, taker.side, taker.price, taker.leaves);
+        final List<ModelOrder> met = new ArrayList<>();
+        long steps = taker.timeInForce == TimeInForce.FOK ? 4_096 : Long.MAX_VALUE;
+        long missing = taker.leaves;
+        for (final ModelOrder maker : makers(taker.instrument, taker.side, taker.price)) {
+            if (missing <= 0 || steps == 0) {
+                break;
+            }
+            if (affects(maker)) {
+                met.add(maker);
+            } else {
+                steps--;
+                missing -= mayVanish(maker, taker) ? 0 : maker.visible;
+            }
+        }
+        removeAll(met);
     }
 
     void clearTopFor(final ModelOrder taker) {
-        clear(taker.instrument, taker.account, taker.side, anyPrice(taker.side), 1);
+        clearTop(taker.instrument, taker.account, taker.side, anyPrice(taker.side));
     }
 
     void clearCrossing(final ModelInstrument instrument) {
@@ -149,35 +164,36 @@ final class ModelOverdue {
     private void clearUpTo(final ModelAccount account, final long instrumentId, final Side side, final long limit) {
         final ModelInstrument instrument = state.instruments.get(instrumentId);
         if (instrument != null && limit > 0 && (side == Side.BUY || side == Side.SELL)) {
-            clear(instrument, account, side, limit, 1);
+            clearTop(instrument, account, side, limit);
         }
     }
 
-    private void clear(
-            final ModelInstrument instrument,
-            final ModelAccount account,
-            final Side side,
-            final long limit,
-            final long quantity) {
+    private void clearTop(
+            final ModelInstrument instrument, final ModelAccount account, final Side side, final long limit) {
+        removeAll(makers(instrument, side, limit).stream()
+                .takeWhile(maker -> affects(maker) || maker.account == account)
+                .filter(this::affects)
+                .toList());
+    }
+
+    private List<ModelOrder> makers(final ModelInstrument instrument, final Side side, final long limit) {
         if (state.encodingVersion < 12 || !instrument.isTrading() || instrument.isClosedByPurge) {
-            return;
+            return List.of();
         }
-        final List<ModelOrder> met = new ArrayList<>();
-        long missing = quantity;
-        for (final ModelOrder maker : state.book(instrument, ModelState.opposite(side))) {
-            if (missing <= 0 || !ModelState.isWithin(side, maker.price, limit)) {
-                break;
-            }
-            final boolean mayVanish = maker.account.master == account.master
-                    || maker.reduceOnly
-                    || maker.partner != null && maker.partner.rests();
-            if (affects(maker)) {
-                met.add(maker);
-            } else if (!mayVanish) {
-                missing -= maker.visible;
-            }
-        }
-        removeAll(met);
+        return state.book(instrument, ModelState.opposite(side)).stream()
+                .filter(maker -> ModelState.isWithin(side, maker.price, limit))
+                .toList();
+    }
+
+    private static boolean mayVanish(final ModelOrder maker, final ModelOrder taker) {
+        return maker.isOfFirmOf(taker)
+                || maker.reduceOnly
+                        && maker.account
+                                        .position(maker.instrument)
+                                        .reducible(maker.side)
+                                        .compareTo(Exact.of(taker.leaves))
+                                < 0
+                || maker.partner != null && maker.partner.rests();
     }
 
     private void removeAll(final List<ModelOrder> orders) {

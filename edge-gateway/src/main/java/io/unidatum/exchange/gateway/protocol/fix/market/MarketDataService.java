@@ -41,7 +41,7 @@ public final class MarketDataService implements FixService {
             case MsgType.MARKET_DATA_REQUEST -> onRequest(client, message);
             case MsgType.SECURITY_LIST_REQUEST -> client.send(SymbolList.respond(message, instruments), 0);
             case MsgType.SECURITY_STATUS_REQUEST -> client.send(SymbolStatus.respond(message, instruments), 0);
-default -> throw new UnsupportedMessageType();
+            default -> throw new UnsupportedMessageType();
         }
     }
 

@@ -169,25 +169,26 @@ class MarketDataServiceTest {
     }
 
     @Test
-void shouldTellThatAMarketRefusesOrders() throws Exception {
-final Message request = message(MsgType.SECURITY_STATUS_REQUEST);
-request.setString(324, "now");
-request.setString(55, "DECUSD");
-request.setChar(263, '0');
-ask(request);
-instruments.replace(List.of(decUsd(InstrumentStatus.CANCEL_ONLY)));
-ask(request);
+    void shouldTellThatAMarketRefusesOrders() throws Exception {
+        final Message request = message(MsgType.SECURITY_STATUS_REQUEST);
+        request.setString(324, "now");
+        request.setString(55, "DECUSD");
+        request.setChar(263, '0');
+        ask(request);
+        instruments.replace(List.of(decUsd(InstrumentStatus.CANCEL_ONLY)));
+        ask(request);
 
-assertThat(client.received.poll().getInt(326)).isEqualTo(17);
-final Message status = client.received.poll();
-assertThat(status.getString(324) + " " + status.getInt(326) + " " + status.getString(58)).isEqualTo("now 18 cancel_only");
-final DataDictionary dictionary = new DataDictionary("fix/market-data.xml");
-dictionary.validate(request, true);
-request.setChar(263, '1');
-assertThatThrownBy(() -> ask(request)).isInstanceOf(IncorrectTagValue.class);
-}
+        assertThat(client.received.poll().getInt(326)).isEqualTo(17);
+        final Message status = client.received.poll();
+        assertThat(status.getString(324) + " " + status.getInt(326) + " " + status.getString(58))
+                .isEqualTo("now 18 cancel_only");
+        final DataDictionary dictionary = new DataDictionary("fix/market-data.xml");
+        dictionary.validate(request, true);
+        request.setChar(263, '1');
+        assertThatThrownBy(() -> ask(request)).isInstanceOf(IncorrectTagValue.class);
+    }
 
-private String rejected(final Message request) throws Exception {
+    private String rejected(final Message request) throws Exception {
         ask(request);
         final Message reject = client.received.poll();
         assertThat(reject.getHeader().getString(MsgType.FIELD)).isEqualTo(MsgType.MARKET_DATA_REQUEST_REJECT);
@@ -218,20 +219,22 @@ private String rejected(final Message request) throws Exception {
         }
     }
 
-    private static Instrument decUsd(final InstrumentStatus status) { return new Instrument(
-            1,
-            "DEC/USD",
-            1,
-            2,
-            "DEC",
-            "USD",
-            ONE / 100,
-            ONE / 10,
-            1_000 * ONE,
-            1,
-            status,
-            0,
-            Instrument.CollarRules.NONE); }
+    private static Instrument decUsd(final InstrumentStatus status) {
+        return new Instrument(
+                1,
+                "DEC/USD",
+                1,
+                2,
+                "DEC",
+                "USD",
+                ONE / 100,
+                ONE / 10,
+                1_000 * ONE,
+                1,
+                status,
+                0,
+                Instrument.CollarRules.NONE);
+    }
 
     private static Message message(final String type) {
         final Message message = new Message();
