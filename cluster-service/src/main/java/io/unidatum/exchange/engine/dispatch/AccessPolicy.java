@@ -8,9 +8,11 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestTable;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Checks that a command's sender is authorised, that it has not expired, and that any required signature is valid. */
@@ -78,7 +80,14 @@ public final class AccessPolicy {
         return state.executesLateCancels()
                 && command.role() == Role.GATEWAY
                 && (command.validUntil() > 0 || ValidUntil.isWindow(command.validUntil()))
-                && command.isCancel();
+                && command.isCancel()
+                && !mayRepeatKillSwitch(command);
+    }
+
+    /** Once an earlier copy would have been forgotten, a kill switch could undo an operator's end of the block. */
+    private static boolean mayRepeatKillSwitch(final Command command) {
+        return command.templateId() == KillSwitchDecoder.TEMPLATE_ID
+                && ValidUntil.deadlineNs(command.validUntil()) < command.now() - ProtocolLimits.RETRY_PERIOD_NS;
     }
 
     private boolean getsStoredOutcome(final Command command) {

@@ -7,10 +7,12 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandProof;
+import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 
 /**
@@ -80,8 +82,8 @@ final class RequestAdmission {
     }
 
     /**
-     * Returns the cluster time until which to remember a request. It is in the past for a late command with a plain
-     * validUntil, which is not stored.
+     * Returns the cluster time until which to remember a request. It may be in the past for a late command with a plain
+     * validUntil, which is then not stored.
      */
     long rememberUntil(final Command command) {
         final long validUntil = command.validUntil();
@@ -91,13 +93,25 @@ final class RequestAdmission {
         if (ValidUntil.isWindow(validUntil)) {
             return Math.max(ValidUntil.deadlineNs(validUntil), command.now()) + ProtocolLimits.RETRY_PERIOD_NS;
         }
-        // A client may retry until validUntil, and give the retry as long a life again. Covering that doubles the time
-        // in the store, so it must not take room from clients that have chosen a short validUntil to save it.
-        final boolean coversRetry = validUntil > command.now()
-                && state.requests.size() < state.capacity.limits().requests() / SPARE_ROOM_DIVISOR
-                && command.role() == Role.GATEWAY
-                && !command.reducesRisk();
+        if (command.role() != Role.GATEWAY) {
+            return validUntil;
+        }
+        // A longer memory for frequent commands must not take room from clients that have chosen a short validUntil.
+        final boolean hasRoom = state.requests.size() < state.capacity.limits().requests() / SPARE_ROOM_DIVISOR;
+        if (command.isCancel()) {
+            // A late copy would be executed again, and could hit orders that were placed since the first one.
+            final boolean isKept =
+                    command.templateId() != CancelOrderDecoder.TEMPLATE_ID || hasRoom && !namesOrderId(command);
+            return isKept && validUntil > 0 ? validUntil + ProtocolLimits.RETRY_PERIOD_NS : validUntil;
+        }
+        // A client may retry until validUntil, and give the retry as long a life again.
+        final boolean coversRetry = hasRoom && validUntil > command.now() && !command.reducesRisk();
         return coversRetry ? validUntil + (validUntil - command.now()) : validUntil;
+    }
+
+    private static boolean namesOrderId(final Command cancel) {
+        return LittleEndian.getLong(cancel.bytes(), cancel.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset())
+                != 0;
     }
 
     /** The id of the master of the command's account; 0 if the account is unknown. */

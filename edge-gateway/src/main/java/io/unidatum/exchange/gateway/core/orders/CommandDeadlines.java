@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
-import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -60,7 +59,9 @@ final class CommandDeadlines {
             return endOfMemoryNs();
         }
         final long nowMs = System.currentTimeMillis();
-        return time.isLate(nowMs) ? ValidUntil.window(lateTimeMs(time, nowMs), 0, time.isFromClient()) : ofOrder(time);
+        return time.isLate(nowMs)
+                ? ValidUntil.window(lateTimeMs(time, nowMs), time.windowMs(), time.isFromClient())
+                : ofOrder(time);
     }
 
     /** Whether a cancel must leave an order open that was placed at the given cluster time. */
@@ -71,14 +72,22 @@ final class CommandDeadlines {
                 && TimeUnit.NANOSECONDS.toMillis(placedNs) > lateTimeMs(time, nowMs);
     }
 
-    /** Gives a client's own cancel a new validUntil if it has expired, and the cluster would reject it for that. */
+    /**
+     * Gives a client's own CancelOrder a new validUntil if it has expired, and the cluster would reject it for that. A
+     * mass cancel stays expired: it may be a forgotten copy of one that was executed, and would hit all newer orders.
+     */
     void renewIfLateCancel(final MutableDirectBuffer command, final int offset) {
         if (!isEnforcedByCluster()
-                && RiskReduction.isCancel(command, offset)
+                && isCancelOrder(command, offset)
                 && command.getLong(offset + VALID_UNTIL, ByteOrder.LITTLE_ENDIAN) < clusterTimeNs.getAsLong()
                 && !isTombstone(command, offset)) {
             command.putLong(offset + VALID_UNTIL, endOfMemoryNs(), ByteOrder.LITTLE_ENDIAN);
         }
+    }
+
+    private static boolean isCancelOrder(final DirectBuffer command, final int offset) {
+        return command.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
+                == CancelOrderDecoder.TEMPLATE_ID;
     }
 
     /**
@@ -87,8 +96,7 @@ final class CommandDeadlines {
      */
     private static boolean isTombstone(final DirectBuffer command, final int offset) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command, offset);
-        return header.templateId() == CancelOrderDecoder.TEMPLATE_ID
-                && header.blockLength() >= CancelOrderDecoder.BLOCK_LENGTH
+        return header.blockLength() >= CancelOrderDecoder.BLOCK_LENGTH
                 && command.getLong(offset + BLOCK + CancelOrderDecoder.orderIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
                         == Long.MAX_VALUE;
     }

@@ -43,7 +43,8 @@ class RetryRuleTest {
             REST         | SUB_ACCOUNT                                        | REPLAYED  | REFUSED  | REPLAYED
             BINARY       | RESTING_ORDER FILLED_ORDER OCO BRACKET OTOCO BATCH | REPLAYED  | REFUSED  | REPLAYED
             BINARY       | AMEND CANCEL CANCEL_LIST QUOTES TIMER PROTECTION   | REPLAYED  | REFUSED  | REPLAYED
-            BINARY       | MASS_CANCEL KILL_SWITCH                            | REPLAYED  | EXECUTED | REPLAYED
+            BINARY       | MASS_CANCEL                                        | REPLAYED  | EXECUTED | REPLAYED
+            BINARY       | KILL_SWITCH                                        | REPLAYED  | REFUSED  | REPLAYED
             FIX          | RESTING_ORDER FILLED_ORDER BRACKET AMEND           | REPLAYED  | REPLAYED | REPLAYED
             FIX          | OCO OTOCO                                          | REPLAYED  | REPLAYED | EXECUTED
             FIX          | CANCEL CANCEL_LIST                                 | REPLAYED  | REFUSED  | REPLAYED

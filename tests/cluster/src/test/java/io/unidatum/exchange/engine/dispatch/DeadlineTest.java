@@ -18,6 +18,7 @@ import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.ValidUntil;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -193,6 +194,33 @@ class DeadlineTest {
 
         assertThat(exchange.machine.openOrderCount()).isZero();
         assertThat(exchange.trade(ALICE, BUY).reason()).isEqualTo(RejectReason.ACCOUNT_BLOCKED);
+    }
+
+    @Test
+    void shouldNeverRepeatAKillSwitchAfterTheBlockHasEnded() {
+        final long validUntil = exchange.now + SECOND;
+        accept(send(1, validUntil, c -> c.killSwitch("stop")));
+        accept(exchange.operate(ALICE, c -> c.setAccount(AccountStatus.ACTIVE, 0, 0, 0, "")));
+
+        exchange.pass(25 * SECOND);
+        assertThat(send(1, validUntil, c -> c.killSwitch("stop")).replayed()).isTrue();
+        exchange.pass(2 * SECOND);
+        assertThat(send(1, validUntil, c -> c.killSwitch("stop")).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
+        place("");
+    }
+
+    @Test
+    void shouldRecogniseTheLateCopyOfACancelThatWasExecutedInTime() {
+        final long validUntil = exchange.now + 5 * SECOND;
+        accept(send(1, validUntil, MASS_CANCEL));
+        place("reused");
+        accept(send(2, validUntil, c -> c.cancel(0, "reused")));
+        place("reused");
+        exchange.pass(29 * SECOND);
+
+        assertThat(send(1, validUntil, MASS_CANCEL).replayed()).isTrue();
+        assertThat(send(2, validUntil, c -> c.cancel(0, "reused")).replayed()).isTrue();
+        assertThat(exchange.machine.openOrderCount()).isOne();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.ClusterTimeEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.GenesisDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.ByteArrayOutputStream;
@@ -340,7 +341,9 @@ public final class ModelExchange implements ExchangeFacts {
         return state.encodingVersion >= 12
                 && command.role == Role.GATEWAY
                 && (command.validUntil > 0 || command.hasWindow())
-                && ModelRequests.isCancel(command);
+                && ModelRequests.isCancel(command)
+                && (command.templateId != KillSwitchDecoder.TEMPLATE_ID
+                        || state.time - command.deadline() <= 25 * ModelState.SECOND);
     }
 
     private long rememberUntil(final ModelCommand command) {

@@ -96,6 +96,11 @@ final class ModelRequests {
         if (command.hasWindow()) {
             return Math.max(now, command.deadline()) + 25 * ModelState.SECOND;
         }
+        if (command.role == Role.GATEWAY && isCancel(command) && command.validUntil > 0) {
+            final boolean isKept = command.templateId != CancelOrderDecoder.TEMPLATE_ID
+                    || command.read(new CancelOrderDecoder()).orderId() == 0 && size() < limits.requests() / 4;
+            return command.validUntil + (isKept ? 25 * ModelState.SECOND : 0);
+        }
         final boolean isDoubled = command.role == Role.GATEWAY
                 && !isProtective(command)
                 && command.validUntil >= now
