@@ -26,7 +26,7 @@ final class RequestAdmission {
     /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
     private static final int HEADROOM_DIVISOR = 4;
 
-    /** Orders with a plain validUntil are remembered beyond it while less than a quarter of the store is in use. */
+    /** Orders of the binary port are remembered for longer while less than a quarter of the store is in use. */
     private static final int SPARE_ROOM_DIVISOR = 4;
 
     enum Verdict {
