@@ -90,6 +90,8 @@ final class RiskCases {
                 openingAmongIdleSenders(),
                 accepted("open_sender_evicting_own", x -> {
                     x.pass(IDLE_NS);
+                    // The first command after a pause also sweeps the request store, whoever sends it.
+                    x.execute(x.request(EngineFixture.GATEWAY, CALLER, Commands::timeQuery));
                     return c -> c.openSender(CommandRules.MAX_FIRM_WINDOW);
                 }),
                 rejected("open_sender", RejectReason.OVERLOADED, c -> c.openSender(Sender.MIN_WINDOW)));
