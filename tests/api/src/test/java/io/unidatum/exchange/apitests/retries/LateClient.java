@@ -8,6 +8,11 @@ interface LateClient extends AutoCloseable {
     /** Sends FILLED_ORDER under the same id each time, CANCEL or MASS_CANCEL. */
     void send(Write write) throws IOException;
 
+    /** Sends the copy of FILLED_ORDER that arrives first. */
+    default void retry() throws IOException {
+        send(Write.FILLED_ORDER);
+    }
+
     /** Sets the deadline of the next request, in cluster time, if the protocol has the client choose it. */
     default void validUntil(final long clusterMs) {}
 

@@ -180,7 +180,7 @@ class LateRequestTest {
     private void retry(final Order order) throws IOException {
         final LateRoute route = order.row().route();
         try (LateClient client = route.connect(route.portOf(exchange.first), order.trader())) {
-            client.send(Write.FILLED_ORDER);
+            client.retry();
             final String response = client.response();
             assertThat(statuses(order.trader())).as("%s: %s", route, response).containsExactly("filled");
         }

@@ -62,7 +62,13 @@ enum LateRoute {
 
         @Override
         public void send(final Write write) {
-            response = client.send(write, Attempt.FIRST);
+            // A FIX session is also told of the retry's execution, which must not pass for this request's response.
+            response = client.send(write, Attempt.REUSE);
+        }
+
+        @Override
+        public void retry() {
+            response = client.send(Write.FILLED_ORDER, Attempt.FIRST);
         }
 
         @Override
