@@ -72,6 +72,12 @@ final class CommandDeadlines {
                 && TimeUnit.NANOSECONDS.toMillis(placedNs) > lateTimeMs(time, nowMs);
     }
 
+    /** Converts a recent cluster time to real time, in ns. While cluster time runs slow, the result errs late. */
+    long realTimeNs(final long timeNs) {
+        final long aheadMs = clusterAheadMs.getAsLong();
+        return Math.abs(aheadMs) > IN_STEP_MS ? timeNs - TimeUnit.MILLISECONDS.toNanos(aheadMs) : timeNs;
+    }
+
     /**
      * Gives a client's own CancelOrder a new validUntil if it has expired, and the cluster would reject it for that. A
      * mass cancel stays expired: it may be a forgotten copy of one that was executed, and would hit all newer orders.

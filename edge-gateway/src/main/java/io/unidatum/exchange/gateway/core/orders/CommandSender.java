@@ -317,6 +317,11 @@ public final class CommandSender {
         return false;
     }
 
+    /** Converts a recent cluster time to real time, in ns. */
+    long realTimeNs(final long clusterTimeNs) {
+        return deadlines.realTimeNs(clusterTimeNs);
+    }
+
     /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return client.clusterTimeNs();

@@ -59,7 +59,7 @@ public final class IdempotentOrders {
         Caller caller();
 
         /**
-         * Whether the request was provably created after the given cluster time. If so, it cannot be a third party's
+         * Whether the request was provably created after the given real time. If so, it cannot be a third party's
          * replay of a message that was executed at that time.
          */
         boolean isNewerThan(long timeNs);
@@ -238,7 +238,7 @@ public final class IdempotentOrders {
         final OrderRecord first = newest.get(0);
         // An open order with the same client id may be the one being replaced, so leave that case to the engine.
         final boolean isOpen = newest.stream().anyMatch(OrderRecord::isOpen);
-        if (isOpen && !retry.replaces() || !retry.request().isNewerThan(first.createdNs())) {
+        if (isOpen && !retry.replaces() || !retry.request().isNewerThan(entry.realTimeNs(first.createdNs()))) {
             throw RejectTable.of(RejectReason.DUPLICATE_CLIENT_ORDER_ID).exception();
         }
         return attempt(retry, retry.keyAfter(first), 0);
@@ -251,7 +251,7 @@ public final class IdempotentOrders {
     private CompletableFuture<Outcome> afterReject(
             final Retry retry, final String key, final int rejects, final Submission replay) {
         final Receipt reject = replay.receipt();
-        if (!retry.request().isNewerThan(reject.timeNs())) {
+        if (!retry.request().isNewerThan(entry.realTimeNs(reject.timeNs()))) {
             return outcomeOf(replay);
         }
         if (rejects == MAX_REJECTS) {

@@ -76,6 +76,11 @@ public final class OrderEntry {
                         Receipt.of(result), () -> placed(order, result).thenApply(List::of)));
     }
 
+    /** Converts a recent cluster time to real time, in ns, so that it can be compared with a client's. */
+    long realTimeNs(final long clusterTimeNs) {
+        return sender.realTimeNs(clusterTimeNs);
+    }
+
     /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return sender.clusterTimeNs();

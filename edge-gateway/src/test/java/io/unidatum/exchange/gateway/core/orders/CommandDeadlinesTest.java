@@ -22,6 +22,11 @@ class CommandDeadlinesTest {
     private final CommandDeadlines deadlines = new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> version);
 
     @Test
+    void shouldConvertAnOrdersTimeToRealTimeWhileClusterTimeIsAhead() {
+        assertThat(deadlines.realTimeNs(clusterNs - 5_000 * MILLI)).isEqualTo((nowMs - 5_000) * MILLI);
+    }
+
+    @Test
     void shouldStartTheDeadlineAtTheClientsTimeAndCapItsWindow() {
         assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(RequestTime.ofClient(nowMs - 3_000, 60_000))))
                 .isEqualTo(clusterNs + 17_000 * MILLI);
