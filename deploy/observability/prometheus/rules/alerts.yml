@@ -83,6 +83,20 @@ groups:
         annotations:
           summary: 'The clock of {{ $labels.instance }}, or the leader''s, is wrong by {{ $value }} ms'
           runbook: docs/operators/runbook.md#nodes
+      - alert: ClockWrong
+        expr: exchange_node_clock_wrong == 1
+        for: 10s
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Node {{ $labels.instance }} cannot lead, because the others do not confirm its clock'
+          runbook: docs/operators/runbook.md#nodes
+      - alert: ExchangeTimeAhead
+        expr: max by (exchange) (exchange_node_time_ahead_seconds) > 2
+        for: 10s
+        labels: {severity: page}
+        annotations:
+          summary: 'The exchange''s time is {{ $value | humanizeDuration }} ahead of the nodes'' clocks'
+          runbook: docs/operators/runbook.md#nodes
       - alert: SnapshotTooOld
         # twice SNAPSHOT_INTERVAL_S: change it with the setting
         expr: exchange_node_snapshot_age_seconds > 2 * 3600

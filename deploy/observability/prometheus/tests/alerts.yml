@@ -85,6 +85,30 @@ tests:
     alert_rule_test:
       - {alertname: ElectionWithoutFault, eval_time: 11m, exp_alerts: []}
 
+  - name: a wrong clock, and a time that is ahead of the right ones
+    interval: 5s
+    input_series:
+      - {series: 'exchange_node_clock_wrong{instance="a"}', values: '1x10'}
+      - {series: 'exchange_node_clock_wrong{instance="b"}', values: '1 0x10'}
+      - {series: 'exchange_node_time_ahead_seconds{instance="b"}', values: '0x4 28800x10'}
+      - {series: 'exchange_node_time_ahead_seconds{instance="c"}', values: '1x4 28799x10'}
+    alert_rule_test:
+      - alertname: ClockWrong
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: Node a cannot lead, because the others do not confirm its clock
+              runbook: docs/operators/runbook.md#nodes
+      - {alertname: ExchangeTimeAhead, eval_time: 20s, exp_alerts: []}
+      - alertname: ExchangeTimeAhead
+        eval_time: 50s
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: The exchange's time is 8h 0m 0s ahead of the nodes' clocks
+              runbook: docs/operators/runbook.md#nodes
+
   - name: what the nodes' gauges say
     interval: 5s
     input_series:

@@ -5,13 +5,13 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.FlowControl;
 import io.aeron.driver.MaxMulticastFlowControl;
 import io.aeron.driver.MediaDriver;
 import io.unidatum.exchange.node.archive.FrameChecksum;
-import io.unidatum.exchange.node.election.ClusterTime;
 import io.unidatum.exchange.node.election.LogFlowControl;
 import io.unidatum.exchange.node.election.LogInvitation;
 import io.unidatum.exchange.node.election.LogReceiver;
@@ -110,7 +110,8 @@ final class ComponentContexts {
                 .clusterDir(ctx.clusterDir().toFile())
                 .clusterMemberId(ctx.memberId)
                 .clusterMembers(clusterMembers())
-                .clusterClock(new ClusterTime(ctx.clock))
+                // Aeron's default, a timer wheel, cannot be turned back when a clock that was ahead is corrected.
+                .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
                 .appVersion(ExchangeService.APP_VERSION)
                 .ingressChannel("aeron:udp?term-length=" + ctx.streamTermLength)
                 .logChannel("aeron:udp?term-length=" + ctx.logTermLength)

@@ -10,6 +10,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.patch.AeronPatch;
 import io.unidatum.exchange.node.archive.PositionFile;
 import io.unidatum.exchange.node.archive.PositionFlush;
+import io.unidatum.exchange.node.clock.ClockWatch;
+import io.unidatum.exchange.node.clock.ClusterTime;
 import io.unidatum.exchange.node.disk.FlushTimes;
 import io.unidatum.exchange.node.disk.Housekeeping;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
@@ -84,10 +86,11 @@ public final class ExchangeNode implements AutoCloseable {
     private final AtomicLong progressReports = new AtomicLong();
     private final NodeErrors errors = new NodeErrors(this::onFailure);
     private final ElectionTrace electionTrace = new ElectionTrace();
-    private final LeaderChange leaderChange = new LeaderChange(this::hurry, this::announceLeaving);
     private final FlushTimes flushTimes = new FlushTimes(System::nanoTime);
     private final OperatorKeys operators = new OperatorKeys();
     private final StateQueries queries = new StateQueries();
+    private final ClusterTime time;
+    private final LeaderChange leaderChange;
     private final NodeHealthReporter health;
     private final ExchangeNodeContext ctx;
     private final ComponentContexts contexts;
@@ -110,7 +113,10 @@ public final class ExchangeNode implements AutoCloseable {
     private ExchangeNode(final ExchangeNodeContext ctx) {
         this.ctx = ctx;
         contexts = new ComponentContexts(ctx, errors);
-        health = new NodeHealthReporter(ctx.memberId, ctx.version, electionTrace);
+        time = new ClusterTime(ctx.clock);
+        final ClockWatch clocks = new ClockWatch(ctx.memberId, ctx.members.size(), time);
+        leaderChange = new LeaderChange(time, clocks, this::hurry, this::announceLeaving);
+        health = new NodeHealthReporter(ctx.memberId, ctx.version, electionTrace, clocks::verdict);
     }
 
     /**
@@ -336,7 +342,7 @@ public final class ExchangeNode implements AutoCloseable {
                 positions,
                 new JournalFlush(archive),
                 LiveFrameLayout.publicationChannel(ctx.endpoints()),
-                ctx.clock::time,
+                time,
                 ctx.journalAwaitTimeoutNs));
         consensusModule = threads.launch(leaderChange.prepare(consensus));
         consensusModule.thenAccept(leaderChange::onStarted).whenComplete((module, failure) -> {

@@ -77,7 +77,7 @@ public final class ExchangeNodeContext {
 
     public IdleStrategies idleStrategy = IdleStrategies.ADAPTIVE;
 
-    /** The clock used to measure heartbeat timeouts and, on the leader, to timestamp commands. */
+    /** The machine's clocks, from which heartbeat timeouts and, on the leader, timestamps are derived. */
     public SlewedClock clock = new SlewedClock();
 
     public int maxConcurrentSessions = 200;

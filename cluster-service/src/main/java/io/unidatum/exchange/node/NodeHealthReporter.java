@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node;
 
+import io.unidatum.exchange.node.clock.ClockVerdict;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.node.service.RetentionFacts;
@@ -13,24 +14,33 @@ import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Builds the {@code /health} response from the latest status of the node's components. Thread safe. */
 final class NodeHealthReporter {
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final String WRONG_CLOCK =
+            "its clock disagrees with the other nodes', so it cannot lead: repair the host's time service";
 
     private final int memberId;
     private final String version;
     private final ElectionTrace elections;
+    private final Supplier<ClockVerdict> clock;
     private volatile HousekeepingFacts housekeeping = HousekeepingFacts.NONE;
     private volatile String joining = "";
     private volatile Path damagedAtStart;
     private volatile Reading reading = new Reading(ServiceFacts.NONE, System.nanoTime());
 
-    NodeHealthReporter(final int memberId, final String version, final ElectionTrace elections) {
+    NodeHealthReporter(
+            final int memberId,
+            final String version,
+            final ElectionTrace elections,
+            final Supplier<ClockVerdict> clock) {
         this.memberId = memberId;
         this.version = version + (EncodingVersions.IS_NEXT_BUILD ? "+next" : "");
         this.elections = elections;
+        this.clock = clock;
     }
 
     void onFacts(final ServiceFacts facts) {
@@ -74,8 +84,9 @@ final class NodeHealthReporter {
         final boolean isTakingPart = facts.electionClosed() && facts.term() >= 0 && ageNs < STALE_NS;
         final HealthStatus status = failure != null ? HealthStatus.DOWN : HealthStatus.upOrDegraded(isTakingPart);
         final String waitingFor = joining;
+        final ClockVerdict verdict = clock.get();
         return new NodeHealth(
-                watchdog.apply(Diagnosis.of(status, null)),
+                watchdog.apply(Diagnosis.of(status, verdict == ClockVerdict.WRONG ? WRONG_CLOCK : null)),
                 failure == null ? null : String.valueOf(failure.getMessage()),
                 memberId,
                 version,
@@ -84,11 +95,11 @@ final class NodeHealthReporter {
                 consensus(facts, isTakingPart),
                 journal(facts),
                 trading(facts.trading()),
-                flow(facts),
+                flow(facts, verdict),
                 snapshot(facts.snapshots()),
                 facts.encodingVersion(),
                 EncodingVersions.LAST,
-                disk(facts.retention()),
+                disk(facts.retention(), facts.clusterTime()),
                 TimeUnit.NANOSECONDS.toMillis(ageNs),
                 restoredSequence);
     }
@@ -123,14 +134,15 @@ final class NodeHealthReporter {
                 trading.capacity() == null ? null : trading.capacity().toHealth());
     }
 
-    private static NodeHealth.Flow flow(final ServiceFacts facts) {
+    private static NodeHealth.Flow flow(final ServiceFacts facts, final ClockVerdict verdict) {
         return new NodeHealth.Flow(
                 facts.sessions(),
                 facts.egressDropped(),
                 Math.max(0, facts.journalPosition() - facts.recordedPosition()),
                 facts.pressure().journalBackPressured(),
                 facts.pressure().egressBackPressured(),
-                facts.pressure().clockSkewMs());
+                facts.pressure().clockSkewMs(),
+                verdict.name());
     }
 
     private static double millis(final long ns) {
@@ -152,14 +164,15 @@ final class NodeHealthReporter {
                 hasSnapshot ? String.format("%016x", snapshots.stateHash()) : null);
     }
 
-    private NodeHealth.Disk disk(final RetentionFacts retention) {
+    private NodeHealth.Disk disk(final RetentionFacts retention, final long clusterTimeNs) {
+        final long nowMs = Math.max(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(clusterTimeNs));
         final HousekeepingFacts disk = housekeeping;
         final Path atStart = damagedAtStart;
         final Path damaged = atStart != null ? atStart : disk.damagedFile();
         return new NodeHealth.Disk(
                 disk.snapshotTime() == 0
                         ? null
-                        : Math.max(0, System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(disk.snapshotTime())),
+                        : Math.max(0, nowMs - TimeUnit.NANOSECONDS.toMillis(disk.snapshotTime())),
                 disk.snapshots(),
                 retention.floorSequence(),
                 retention.floorPosition(),

@@ -1,8 +1,10 @@
 package io.unidatum.exchange.node;
 
+import io.unidatum.exchange.node.clock.ClockVerdict;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.function.Supplier;
 
@@ -69,6 +71,14 @@ final class NodeMetrics {
                         "How far the node's clock is ahead of the exchange's time",
                         node -> node.flow().clockSkewMs())
                 .gauge(
+                        "exchange_node_clock_wrong",
+                        "1 if the node cannot lead, because the others do not confirm its clock",
+                        NodeMetrics::isClockWrong)
+                .gauge(
+                        "exchange_node_time_ahead_seconds",
+                        "How far the exchange's time is ahead of the node's clock, if a majority confirms that clock",
+                        NodeMetrics::timeAheadSeconds)
+                .gauge(
                         "exchange_node_snapshot_pause_ms",
                         "How long matching paused for the last snapshot",
                         node -> node.snapshot().snapshotPauseMs())
@@ -125,5 +135,17 @@ final class NodeMetrics {
                     label);
         }
         return metrics;
+    }
+
+    /** A node outside the cluster has no clocks to compare with, and is reported as down instead. */
+    private static boolean isClockWrong(final NodeHealth node) {
+        final ClockVerdict verdict = ClockVerdict.valueOf(node.flow().clock());
+        return node.status() == HealthStatus.UP ? !verdict.mayLead() : verdict == ClockVerdict.WRONG;
+    }
+
+    private static Double timeAheadSeconds(final NodeHealth node) {
+        return ClockVerdict.valueOf(node.flow().clock()) == ClockVerdict.CONFIRMED
+                ? Double.valueOf(Math.max(0, -node.flow().clockSkewMs()) / 1_000.0)
+                : null;
     }
 }

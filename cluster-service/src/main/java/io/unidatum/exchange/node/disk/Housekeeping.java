@@ -278,7 +278,9 @@ public final class Housekeeping implements Agent {
         // When space is low, take snapshots early: two newer snapshots allow the journal to be trimmed.
         final boolean isPressing = (diskWatch.isScarce() || facts.retention().orderEntrySuspended())
                 && trimmer.waitsForSnapshots(snapshots, facts.retention().floorPosition());
-        if (!(isPressing ? SCARCE_SCHEDULE : schedule).isDue(snapshots, facts.servicePosition(), epochNs())) {
+        // A snapshot bears the exchange's time, which can be ahead of this machine's.
+        final long timeNs = Math.max(epochNs(), facts.clusterTime());
+        if (!(isPressing ? SCARCE_SCHEDULE : schedule).isDue(snapshots, facts.servicePosition(), timeNs)) {
             return;
         }
         final long nowNs = System.nanoTime();

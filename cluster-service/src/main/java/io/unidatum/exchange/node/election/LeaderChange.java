@@ -7,6 +7,8 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.FailoverControl;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.status.StreamCounter;
+import io.unidatum.exchange.node.clock.ClockWatch;
+import io.unidatum.exchange.node.clock.ClusterTime;
 import io.unidatum.exchange.runtime.Metrics;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -17,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election as soon as the leader has ended or its disk holds up the cluster, and skips waits in it. It runs
- * after each duty cycle of the consensus module, on that module's thread; the public methods may be called from any
- * thread. Raft's safety does not depend on this class: the winner still needs a majority and the most up-to-date log.
+ * Starts an election as soon as the leader has ended, its disk holds up the cluster or its clock is wrong, and skips
+ * waits in it. It runs after each duty cycle of the consensus module, on that module's thread; the public methods may
+ * be called from any thread. Raft's safety does not depend on this class: the winner still needs a majority and the
+ * most up-to-date log.
  */
 public final class LeaderChange {
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderChange.class);
@@ -32,6 +35,8 @@ public final class LeaderChange {
 
     private static final long UNSEEN = Long.MIN_VALUE;
 
+    private final ClusterTime time;
+    private final ClockWatch clocks;
     private final Runnable hurry;
     private final Runnable announceLeaving;
 
@@ -57,7 +62,10 @@ public final class LeaderChange {
      * @param hurry wakes the node's threads and briefly shortens their sleeps.
      * @param announceLeaving tells the other members to elect a leader without this one.
      */
-    public LeaderChange(final Runnable hurry, final Runnable announceLeaving) {
+    public LeaderChange(
+            final ClusterTime time, final ClockWatch clocks, final Runnable hurry, final Runnable announceLeaving) {
+        this.time = time;
+        this.clocks = clocks;
         this.hurry = hurry;
         this.announceLeaving = announceLeaving;
     }
@@ -66,7 +74,9 @@ public final class LeaderChange {
     public ConsensusModule.Context prepare(final ConsensusModule.Context settings) {
         context = settings;
         return settings.random(new NominationOrder(settings.clusterMemberId(), () -> module.members()))
-                .clusterTimeConsumerSupplier(concluded -> this::step);
+                .clusterClock(time)
+                .eligibility(clocks)
+                .clusterTimeConsumerSupplier(concluded -> timestamp -> step(time.lastReadingNs()));
     }
 
     /** Attaches to the started consensus module. Must be called before the clustered service starts. */
@@ -99,7 +109,7 @@ public final class LeaderChange {
                 () -> handOvers);
     }
 
-    private void step(final long clusterTimeNs) {
+    private void step(final long nowNs) {
         if (module == null || context.electionStateCounter().isClosed()) {
             return;
         }
@@ -120,9 +130,11 @@ public final class LeaderChange {
             lag = isLeading() ? new LeaderLag(context.clusterMemberId(), context.leaderHeartbeatTimeoutNs()) : null;
             hurry.run();
         }
-        if (lag != null
-                && lag.sample(clusterTimeNs, module.publishedPosition(), module.recordedPosition(), module.members())) {
-            handOver();
+        if (clocks.step(nowNs, module.members(), lag != null)) {
+            handOverForClock();
+        } else if (lag != null
+                && lag.sample(nowNs, module.publishedPosition(), module.recordedPosition(), module.members())) {
+            handOverForDisk();
         }
         if (isChanging) {
             // Several election steps wait for events that Aeron otherwise polls only every 10 ms.
@@ -136,10 +148,16 @@ public final class LeaderChange {
                 && context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
     }
 
-    private void handOver() {
-        final ConsensusModule.State moduleState = ConsensusModule.State.get(context.moduleStateCounter());
-        // A snapshot cannot begin before its entry is committed, so a stalled leader can remain in that state.
-        if (moduleState == ConsensusModule.State.ACTIVE || moduleState == ConsensusModule.State.SNAPSHOT) {
+    private void handOverForClock() {
+        if (canHandOver()) {
+            announceLeaving.run();
+            LOGGER.warn("handing over: the others do not confirm this node's clock: clock={}", clocks.verdict());
+            module.stepDown();
+        }
+    }
+
+    private void handOverForDisk() {
+        if (canHandOver()) {
             handOvers = handOvers + 1;
             announceLeaving.run();
             LOGGER.warn(
@@ -148,6 +166,12 @@ public final class LeaderChange {
                     module.recordedPosition());
             module.stepDown();
         }
+    }
+
+    private boolean canHandOver() {
+        final ConsensusModule.State moduleState = ConsensusModule.State.get(context.moduleStateCounter());
+        // A snapshot cannot begin before its entry is committed, so a stalled leader can remain in that state.
+        return moduleState == ConsensusModule.State.ACTIVE || moduleState == ConsensusModule.State.SNAPSHOT;
     }
 
     private void electIfLeaderEnded() {

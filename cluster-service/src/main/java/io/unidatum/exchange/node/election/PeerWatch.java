@@ -86,7 +86,7 @@ public final class PeerWatch implements AutoCloseable, Runnable {
     }
 
     /**
-     * Notifies the peers that this member no longer leads, because it is closing or its disk is slow. They treat it as
+     * Notifies the peers that this member no longer leads, because it is closing or hands over. They treat it as
      * a process exit, although the process still runs. It may be called again in a later term.
      */
     public void leave() {

@@ -53,6 +53,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeService.class);
     private static final long FACTS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SNAPSHOT_OVERLAP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIME_REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int SPACE_REPORTS_VERSION = 3;
     private static final int TEMPLATE_ID_OFFSET = MessageHeaderDecoder.templateIdEncodingOffset();
 
@@ -64,6 +65,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ExchangeStateMachine machine;
     private JournalWriter journal;
     private long executedPosition;
+    private long reportedTimestampNs;
     private ProgressReporter progress;
     private Egress egress;
     private DeadlineTimer timer;
@@ -99,14 +101,14 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     new LivePublisher(
                             cluster.aeron().addExclusivePublication(ctx.liveChannel(), LiveFrameLayout.STREAM_ID),
                             () -> cluster.role() == Cluster.Role.LEADER,
-                            ctx.clock()),
+                            ctx.time()::leaderTimeNs),
                     cluster.idleStrategy(),
                     ctx.journalAwaitTimeoutNs(),
                     this::onJournalDivergence);
             progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
             lookahead = new LogLookahead(machine);
-            timer = new DeadlineTimer(cluster, ctx.clock(), machine::nextDeadline);
+            timer = new DeadlineTimer(cluster, ctx.time()::leaderTimeNs, machine::nextDeadline);
             if (snapshotImage != null) {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
                 ctx.snapshots().tracker().onLoaded(cluster.logPosition(), machine.lastSequence(), hash);
@@ -120,6 +122,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             BackgroundSnapshot.warmUp(ctx.snapshots(), cluster, machine);
             cluster.forEachClientSession(this::register);
             ctx.operators().update(machine);
+            ctx.time().onExecuted(machine.time());
             executedPosition = cluster.logPosition();
             isQueryable = true;
         } catch (final RuntimeException ex) {
@@ -352,6 +355,11 @@ public final class ExchangeService implements BackgroundSnapshotService {
         progress.onEntryEnd();
         executedPosition = cluster.logPosition();
         ctx.positions().onExecuted(executedPosition);
+        // A report reads the clock, which would cost too much for every entry. Older leaders' timestamps can go back.
+        if (Math.abs(cluster.time() - reportedTimestampNs) >= TIME_REPORT_INTERVAL_NS) {
+            reportedTimestampNs = cluster.time();
+            ctx.time().onExecuted(Math.max(machine.time(), reportedTimestampNs));
+        }
     }
 
     private void onProgress(final long clusterTimeNs) {
@@ -438,7 +446,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
     }
 
     private PressureFacts pressureFacts() {
-        clockSkew.sample(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(machine.time()), System.nanoTime());
+        clockSkew.sample(
+                TimeUnit.NANOSECONDS.toMillis(ctx.time().systemTimeNs()),
+                TimeUnit.NANOSECONDS.toMillis(machine.time()),
+                System.nanoTime());
         return new PressureFacts(
                 journal.backPressured(),
                 egress.backPressured(),

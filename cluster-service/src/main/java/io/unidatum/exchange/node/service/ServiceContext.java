@@ -1,10 +1,10 @@
 package io.unidatum.exchange.node.service;
 
 import io.unidatum.exchange.node.archive.PositionFile;
+import io.unidatum.exchange.node.clock.ClusterTime;
 import io.unidatum.exchange.node.journal.JournalFlush;
 import io.unidatum.exchange.node.snapshot.SnapshotContext;
 import java.util.function.Consumer;
-import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * The dependencies that the node provides to its service.
@@ -27,5 +27,5 @@ public record ServiceContext(
         PositionFile positions,
         JournalFlush journalFlush,
         String liveChannel,
-        EpochNanoClock clock,
+        ClusterTime time,
         long journalAwaitTimeoutNs) {}

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Checks that a step of a host's clock causes no election and closes no session. */
+/** Checks that a step of a host's clock closes no session, and causes no election unless the leader's is wrong. */
 @Timeout(60)
 @Slow
 class ClockStepTest {
@@ -48,28 +49,36 @@ class ClockStepTest {
     }
 
     @Test
-    void shouldKeepLeaderAndSessionsWhateverTheClocksAreSetTo() {
+    void shouldChangeTheLeaderOnlyIfItsOwnClockIsWrong() {
         final int leader = cluster.awaitLeader();
+        final int follower = (leader + 1) % cluster.size();
         final long term = cluster.node(leader).facts().term();
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
-            setClock(gateway, (leader + 1) % cluster.size(), 5 * SECOND);
-            setClock(gateway, leader, 15 * SECOND);
-            setClock(gateway, leader, -15 * SECOND);
-
-            assertThat(cluster.awaitLeader()).isEqualTo(leader);
+            setClock(follower, 15 * SECOND, "WRONG");
+            assertThat(cluster.node(follower).health().diagnosis().message()).contains("cannot lead");
+            trade(gateway);
+            setClock(follower, 0, "CONFIRMED");
+            trade(gateway);
             assertThat(cluster.node(leader).facts().term()).isEqualTo(term);
+
+            setClock(leader, TimeUnit.HOURS.toNanos(8), "WRONG");
+            await("a hand-over", () -> cluster.awaitLeader() != leader);
+            trade(gateway);
+            assertThat(cluster.node(cluster.awaitLeader()).facts().clusterTime())
+                    .isLessThan(HighResolutionClock.epochNanos() + 60 * SECOND);
         }
     }
 
-    /** Steps a member's clock, and then trades on the same session for longer than the heartbeat timeout. */
-    private void setClock(final TestSession gateway, final int member, final long stepNs) {
-        steps.addAndGet(member, stepNs);
-        final long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < 5 * SECOND / 2) {
-            final long order = accept(
-                            gateway, TestCommands.limitOrder(FIRST_ACCOUNT, DEC_USD, Side.SELL, 100 * ONE, ONE))
-                    .orderId();
-            accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT, order));
-        }
+    private void setClock(final int member, final long offsetNs, final String verdict) {
+        steps.set(member, offsetNs);
+        await(
+                "the verdict " + verdict,
+                () -> verdict.equals(cluster.node(member).health().flow().clock()));
+    }
+
+    private void trade(final TestSession gateway) {
+        final long order = accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT, DEC_USD, Side.SELL, 100 * ONE, ONE))
+                .orderId();
+        accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT, order));
     }
 }

@@ -57,14 +57,15 @@ public record NodeHealth(
     /** The limit and usage of each resource, by its label. */
     public record Resources(Map<String, Long> limits, Map<String, Long> usage, int markets, boolean volumeTiers) {}
 
-    /** Statistics on client sessions, back pressure and clock skew. */
+    /** Statistics on client sessions and back pressure, and the node's clock. Older builds report no {@code clock}. */
     public record Flow(
             int sessions,
             long egressDropped,
             long journalLagBytes,
             long journalBackPressured,
             long egressBackPressured,
-            long clockSkewMs) {}
+            long clockSkewMs,
+            String clock) {}
 
     /**
      * Snapshots since the node's start. Position, sequence and hash describe the latest that it has written or loaded,

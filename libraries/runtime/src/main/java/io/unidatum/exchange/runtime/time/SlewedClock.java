@@ -7,11 +7,11 @@ import org.agrona.concurrent.HighResolutionClock;
 
 /**
  * An epoch clock in nanoseconds that tracks the system clock without jumping. After the system clock is stepped, this
- * one runs up to 1/16 faster or slower until they agree. It never goes backwards. Thread safe.
+ * one runs up to 1/16 faster or slower until they agree. It never goes backwards, unless it is set. Thread safe.
  */
 public final class SlewedClock {
     /** Corrects at most one second of offset every sixteen seconds. */
-    private static final double MAX_SLEW = 1.0 / 16;
+    public static final double MAX_SLEW = 1.0 / 16;
 
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -38,14 +38,33 @@ public final class SlewedClock {
 
     /** The time now, in ns since 1970. */
     public long time() {
-        final long nowNs = ticks.getAsLong();
+        return timeAt(ticks());
+    }
+
+    /** The time at a reading of {@link #ticks()} that has just been taken, in ns since 1970. */
+    public long timeAt(final long nowNs) {
         final Period period = current.get();
         if (nowNs - period.startNs < PERIOD_NS) {
             return period.at(nowNs);
         }
         final long time = period.at(nowNs);
-        current.compareAndSet(period, new Period(time, nowNs, slew(wall.getAsLong() - time)));
+        current.compareAndSet(period, new Period(time, nowNs, slew(systemTime() - time)));
         return time;
+    }
+
+    /** Steps this clock to a time in ns since 1970, from which it approaches the system clock again. */
+    public void set(final long time) {
+        current.set(new Period(time, ticks(), slew(systemTime() - time)));
+    }
+
+    /** Reads the system clock, in ns since 1970. */
+    public long systemTime() {
+        return wall.getAsLong();
+    }
+
+    /** Reads the monotonic clock, in ns. */
+    public long ticks() {
+        return ticks.getAsLong();
     }
 
     /** Returns the rate adjustment that would remove the offset in one period, clamped to the maximum. */

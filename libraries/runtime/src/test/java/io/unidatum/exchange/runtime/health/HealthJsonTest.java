@@ -24,7 +24,7 @@ class HealthJsonTest {
              "orders":10,"trades":11,"openOrders":12,
              "capacity":{"limits":{"orders":13},"usage":{"orders":12},"markets":14,"volumeTiers":true},
              "sessions":15,"egressDropped":16,"journalLagBytes":17,"journalBackPressured":18,"egressBackPressured":19,
-             "clockSkewMs":20,"snapshots":21,"snapshotPauseMs":0.5,"longestSnapshotPauseMs":1.0,
+             "clockSkewMs":20,"clock":"WRONG","snapshots":21,"snapshotPauseMs":0.5,"longestSnapshotPauseMs":1.0,
              "snapshotInProgress":true,"snapshotAgeSeconds":22,"snapshotPosition":23,"snapshotSequence":24,
              "snapshotHash":"0b","encodingVersion":9,"knownEncodingVersion":10,"snapshotAgeMs":25,"snapshotsKept":26,
              "floorSequence":27,"floorPosition":28,"journalStart":29,"logStart":30,"diskUsedBytes":31,

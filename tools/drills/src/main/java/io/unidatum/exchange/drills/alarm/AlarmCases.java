@@ -47,7 +47,7 @@ public final class AlarmCases {
                         NodeCases.wrongClock(),
                         EdgeCases.fewFiles(),
                         PostgresCases.abandonedSlot()),
-                List.of(LedgerCases.noReconciliation(), CapacityCases.fewWebSockets()),
+                List.of(LedgerCases.noReconciliation(), CapacityCases.fewWebSockets(), NodeCases.timeAhead()),
                 List.of(LedgerCases.failingBackups()),
                 List.of(LedgerCases.noRehearsal()),
                 List.of(LedgerCases.lockedLedger(), DiskCases.lateWrites()),

@@ -149,8 +149,21 @@ final class NodeCases {
                         "a follower's clock is 10 s ahead",
                         target -> target.begin(new ClockStep(
                                 target.exchange(), target.clocks(), target.follower(), "follower", WRONG_BY)),
-                        "ClockSkew")
+                        "ClockSkew",
+                        "ClockWrong")
                 .follow("set the clock", AlarmTestExchange::heal)
+                .needs(AlarmTestExchange.Need.CLOCKS);
+    }
+
+    /** Setting the clocks forward again stands in for the minutes that real time would need to catch up. */
+    static AlarmCase timeAhead() {
+        return AlarmCase.when(
+                        "all nodes' clocks are set 10 s back",
+                        target -> NODES.forEach(node -> target.clocks().set(node, WRONG_BY.negated())),
+                        "ExchangeTimeAhead")
+                .follow(
+                        "wait until real time has caught up",
+                        target -> NODES.forEach(node -> target.clocks().set(node, Duration.ZERO)))
                 .needs(AlarmTestExchange.Need.CLOCKS);
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Steps one node's clock, and steps it back when healed. Neither step may cause an election or a process exit. */
+/** Steps one node's clock, and steps it back when healed. No process may exit, and only a leader may hand over. */
 public final class ClockStep implements Fault {
     private final RunningExchange exchange;
     private final SteppedClocks clocks;
@@ -52,12 +52,12 @@ public final class ClockStep implements Fault {
     @Override
     public void checkHealed(final Verdict verdict) {
         final long now = exchange.cluster().elections();
-        if (now != elections) {
+        if (now != elections && !role.equals("leader")) {
             wrong.add(description() + ": " + (now - elections) + " elections");
         }
         if (exchange.processes().pid(node) != pid) {
             wrong.add(description() + ": its process has ended");
         }
-        verdict.check("setting a clock causes no election and ends no node", wrong);
+        verdict.check("setting a clock ends no node, and setting a follower's causes no election", wrong);
     }
 }

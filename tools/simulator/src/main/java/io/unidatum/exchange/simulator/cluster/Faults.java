@@ -117,6 +117,8 @@ final class Faults {
 
     private void stepClock(final SimulatedNode node) {
         final long stepNs = (random.nextBoolean() ? 1 : -1) * upTo(3_600_000);
+        // Several steps can overlap, and then no majority need be right.
+        cluster.time.allowLead(stepNs);
         node.machine.clockOffsetNs += stepNs;
         world.scheduler.after(
                 lasting("has its clock set by " + stepNs + " ns", node, 10_000),

@@ -38,6 +38,7 @@ final class HistoryChecker {
 
     private final NavigableMap<Long, Entry> history = new TreeMap<>();
     private final Listener listener;
+    private final TimeInvariants time;
     private String violation;
     private long terms;
 
@@ -46,7 +47,8 @@ final class HistoryChecker {
         void onExecuted(int memberId, long from, long to);
     }
 
-    HistoryChecker(final Listener listener) {
+    HistoryChecker(final Listener listener, final TimeInvariants time) {
+        this.time = time;
         this.listener = listener;
     }
 
@@ -173,6 +175,7 @@ final class HistoryChecker {
                 case "onNewLeadershipTermEvent" -> {
                     if (isNew(call + " " + values[0], -1, NOTHING)) {
                         terms++;
+                        time.onNewTerm((int) values[4], cluster.time());
                         reference.onNewTerm(cluster.time());
                     }
                 }
@@ -190,6 +193,7 @@ final class HistoryChecker {
             if (known == null) {
                 history.put(position, entry);
                 listener.onExecuted(cluster.memberId(), previous, position);
+                time.onEntry(entry.time());
             } else if (!known.getValue().equals(entry)) {
                 report("node" + cluster.memberId() + " executes " + entry + " where the log had " + known.getValue());
             }

@@ -21,7 +21,9 @@ enum Rule {
     CHECK_NODE_STATE("io.unidatum.exchange.node.membership.NodeStateCheck", "isIntact", true),
     CHECK_CATALOG("io.unidatum.exchange.node.archive.CatalogFile", "isIntact", true),
     CHECK_LOG_END("io.unidatum.exchange.node.archive.PositionFile", "minLogEnd", 0L),
-    KEEP_EXECUTED("io.unidatum.exchange.node.archive.PositionFile", "mayTruncate", true);
+    KEEP_EXECUTED("io.unidatum.exchange.node.archive.PositionFile", "mayTruncate", true),
+    MAY_LEAD("io.unidatum.exchange.node.clock.ClockWatch", "mayLead", true),
+    CONTINUE_TIME("io.unidatum.exchange.node.clock.ClusterTime", "followerTimeNs", 0L);
 
     private final String owner;
     private final String method;

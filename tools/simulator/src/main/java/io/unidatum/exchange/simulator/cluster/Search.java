@@ -7,6 +7,7 @@ import static io.unidatum.exchange.simulator.world.ConsensusMessage.Type.REQUEST
 import io.unidatum.exchange.simulator.world.ConsensusMessage;
 import io.unidatum.exchange.simulator.world.Obstacle;
 import io.unidatum.exchange.simulator.world.SimulatedMachine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * One run of the random search: a few episodes of overlapping faults, after each of which the cluster must recover by
  * itself. Faults begin and end at election states rather than at times, since the dangerous moments last milliseconds.
- * In one episode of each run, the cluster must also commit while its disks or its log are slow.
+ * In one episode of each run, the cluster must also commit while its disks or its log are slow, and in
+ * another while clocks are wrong.
  */
 final class Search {
     private static final int EPISODES = 6;
@@ -36,6 +38,9 @@ final class Search {
 
     /** Enough commands to make a snapshot of a small log due. */
     private static final int SNAPSHOT_COMMANDS = 250;
+
+    private static final List<Duration> CLOCK_JUMPS =
+            List.of(Duration.ofMinutes(10), Duration.ofHours(8), Duration.ofDays(400));
 
     private static final List<ConsensusMessage.Type> TYPES = List.of(ConsensusMessage.Type.values());
     private static final List<String> LEADER_STATES = List.of("LEADER_", "LEADER_REPLAY", "LEADER_READY");
@@ -86,6 +91,8 @@ final class Search {
         final List<Runnable> sicknesses = List.of(
                 this::electWithSlowDisks, this::electWithSlowDisks, this::sickenMinority, this::replaySlowEntry);
         live(any(sicknesses));
+        // The simulated gateway takes its deadlines from true time.
+        live(cluster.hasGateway() || random.nextInt(4) > 0 ? this::jumpClocks : this::putTimeAhead);
         cluster.compareWithModel();
         // Damage files last. The damage may go undetected, so the affected nodes count as faulty for the rest of the
         // run.
@@ -283,6 +290,40 @@ final class Search {
             node.start(nsUpTo(1_500));
         }
         cluster.awaitCommit(2 * entryMs + PROGRESS_MS);
+    }
+
+    /** Sets the clocks of a minority forward or back, and gives those nodes chances to be elected. */
+    private void jumpClocks() {
+        final List<SimulatedNode> wrong = minorityWith(random.nextBoolean() ? cluster.leader() : any(nodes));
+        cluster.clocks.jump(
+                wrong, (random.nextBoolean() ? 1 : -1) * any(CLOCK_JUMPS).toNanos());
+        for (int steps = 1 + random.nextInt(3); steps > 0; steps--) {
+            if (random.nextInt(3) == 0) {
+                cluster.clocks.restart(random.nextBoolean() ? wrong : nodes);
+            } else {
+                if (random.nextBoolean()) {
+                    // Leave the best log with the wrong clocks.
+                    links.stallLog(cluster.except(wrong));
+                    cluster.send(4);
+                    cluster.sleep(upTo(200));
+                }
+                unseat(cluster.leader());
+            }
+            awaitAny(nodes, List.of("LEADER_READY"), ELECTION_MS);
+            links.heal();
+            cluster.sleep(upTo(500));
+        }
+        cluster.clocks.requireRunningTime();
+        cluster.clocks.repair();
+    }
+
+    /** Lets all clocks be wrong for a moment. The exchange's time is then ahead for the rest of the run. */
+    private void putTimeAhead() {
+        cluster.clocks.putTimeAhead(any(CLOCK_JUMPS).toNanos());
+        unseat(cluster.leader());
+        cluster.sleep(random.nextLong(ELECTION_MS));
+        links.heal();
+        cluster.clocks.requireRunningTime();
     }
 
     /** Damages a file on each node of a minority, and gives those nodes the chance to outvote the healthy ones. */

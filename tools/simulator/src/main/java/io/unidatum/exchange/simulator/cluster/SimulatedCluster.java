@@ -50,7 +50,9 @@ final class SimulatedCluster {
     final List<SimulatedNode> nodes = new ArrayList<>();
     final SimulatedMachine clientMachine = new SimulatedMachine("client");
     final RaftInvariants invariants = new RaftInvariants(this);
-    final HistoryChecker checker = new HistoryChecker(invariants::onExecuted);
+    final TimeInvariants time = new TimeInvariants(this);
+    final HistoryChecker checker = new HistoryChecker(invariants::onExecuted, time);
+    final ClockFaults clocks = new ClockFaults(this);
     final Sickness sickness = new Sickness(this);
     final ExitChecker exits = new ExitChecker(this);
     final Random random;

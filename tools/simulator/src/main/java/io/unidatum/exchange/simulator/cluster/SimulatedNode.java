@@ -7,6 +7,7 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.node.NodeStartException;
 import io.unidatum.exchange.node.service.ExchangeService;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.time.SlewedClock;
 import io.unidatum.exchange.simulator.world.Host;
 import io.unidatum.exchange.simulator.world.SimulatedMachine;
 import io.unidatum.exchange.simulator.world.World;
@@ -153,6 +154,9 @@ public final class SimulatedNode {
     private void live() {
         final Host self = host;
         final ExchangeNodeContext ctx = settings.get();
+        // Skipped time passes on the monotonic clock too, so that it applies without slewing.
+        ctx.clock = new SlewedClock(
+                () -> world.wallNs() + machine.clockOffsetNs, () -> world.scheduler.nowNs() + world.skippedNs());
         ctx.isSnapshotHeld = this::isSnapshotHeld;
         ctx.service = context -> witness.apply(new ExchangeService(context));
         try (ExchangeNode launched = ExchangeNode.launch(ctx)) {

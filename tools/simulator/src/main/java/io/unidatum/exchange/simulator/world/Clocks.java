@@ -1,6 +1,5 @@
 package io.unidatum.exchange.simulator.world;
 
-import io.unidatum.exchange.runtime.time.SlewedClock;
 import io.unidatum.exchange.runtime.time.SteadyClock;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -28,15 +27,9 @@ public final class Clocks {
         return Instant.ofEpochSecond(0, machineNs());
     }
 
-    /** The time source of a {@link SlewedClock}. It excludes skipped time, which must apply without slewing. */
     @Replaces(HighResolutionClock.class)
     public static long epochNanos() {
-        return machineNs() - World.get().skippedNs();
-    }
-
-    @Replaces(SlewedClock.class)
-    public static long time(final SlewedClock clock) {
-        return clock.time() + World.get().skippedNs();
+        return machineNs();
     }
 
     /** Gives each simulated process its own clock in place of the JVM-wide one. */

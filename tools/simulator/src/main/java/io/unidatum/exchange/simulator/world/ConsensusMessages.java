@@ -26,11 +26,11 @@ public final class ConsensusMessages {
             return subscription.poll(handler, limit);
         }
         final ConsensusMessages messages = World.get().messages;
-        final long droppedBefore = World.host().droppedMessages;
+        final long uncountedBefore = World.host().uncountedMessages;
         final int read = subscription.controlledPoll(
                 (buffer, offset, length, header) -> messages.deliver(handler, buffer, offset, length, header), limit);
         // Treat dropped messages as if they had never been sent, so that they do not count towards the fragment limit.
-        final int delivered = read - (int) (World.host().droppedMessages - droppedBefore);
+        final int delivered = read - (int) (World.host().uncountedMessages - uncountedBefore);
         return delivered == read ? read : delivered + poll(subscription, handler, limit - delivered);
     }
 
@@ -69,13 +69,16 @@ public final class ConsensusMessages {
         final ConsensusMessage message = ConsensusMessage.decode(from, World.host().machine, buffer, offset);
         if (message != null) {
             if (matches(drops, message)) {
-                World.host().droppedMessages++;
+                World.host().uncountedMessages++;
                 return Action.CONTINUE;
             }
             if (matches(holds, message)) {
                 return Action.ABORT;
             }
             observers.forEach(observer -> observer.accept(message));
+        } else if (!drops.isEmpty()) {
+            // Clock probes must not separate the messages that a filter brings together.
+            World.host().uncountedMessages++;
         }
         handler.onFragment(buffer, offset, length, header);
         return Action.CONTINUE;

@@ -30,7 +30,7 @@ public final class Host {
     int memberId = -1;
     IntConsumer onPeerEnded;
     long pausedUntilNs;
-    long droppedMessages;
+    long uncountedMessages;
 
     /** Whether the service is repeating the frame of a {@link SlowEntry}. */
     boolean isRepeatingFrame;

@@ -75,7 +75,7 @@ record MachineCheck(Set<HostProcess> parts, Findings findings) {
         }
     }
 
-    /** Checks clock synchronisation. Every host needs it, because cluster time comes from the leader's clock. */
+    /** Checks clock synchronisation. Every host needs it, because a node with a wrong clock cannot lead. */
     void clock() {
         final String synced = outputOf("timedatectl", "show", "--property=NTPSynchronized", "--value");
         switch (synced) {

@@ -82,6 +82,7 @@ final class StatusLines {
                 + text(node.journal().lastSequence())
                 + ", term " + text(node.consensus().term()) + ", build " + text(node.version())
                 + ", encoding " + text(node.encodingVersion()) + " of " + text(node.knownEncodingVersion())
+                + ("WRONG".equals(node.flow().clock()) ? "; its clock is wrong" : "")
                 + heapProblem(summary).map(problem -> "; " + problem).orElse("");
     }
 

@@ -1,0 +1,26 @@
+package io.unidatum.exchange.node.clock;
+
+/** What a member knows about its own system clock. The names appear in its health and metrics. */
+public enum ClockVerdict {
+    /** The clocks of a majority, which includes this member, agree. */
+    CONFIRMED(true),
+
+    /** No majority is known to agree on a time, but the exchange's time supports this clock. */
+    PLAUSIBLE(true),
+
+    /** Too few members report their clocks, and this one is far from the exchange's time. */
+    UNKNOWN(false),
+
+    /** A majority agrees on another time or, if none agrees, another clock is closer to the exchange's time. */
+    WRONG(false);
+
+    private final boolean mayLead;
+
+    ClockVerdict(final boolean mayLead) {
+        this.mayLead = mayLead;
+    }
+
+    public boolean mayLead() {
+        return mayLead;
+    }
+}
