@@ -297,16 +297,10 @@ final class Search {
         final List<SimulatedNode> wrong = minorityWith(random.nextBoolean() ? cluster.leader() : any(nodes));
         cluster.clocks.jump(
                 wrong, (random.nextBoolean() ? 1 : -1) * any(CLOCK_JUMPS).toNanos());
-        for (int steps = 1 + random.nextInt(3); steps > 0; steps--) {
-            if (random.nextInt(3) == 0) {
+        for (int steps = random.nextInt(3); steps > 0; steps--) {
+            if (random.nextBoolean()) {
                 cluster.clocks.restart(random.nextBoolean() ? wrong : nodes);
             } else {
-                if (random.nextBoolean()) {
-                    // Leave the best log with the wrong clocks.
-                    links.stallLog(cluster.except(wrong));
-                    cluster.send(4);
-                    cluster.sleep(upTo(200));
-                }
                 unseat(cluster.leader());
             }
             awaitAny(nodes, List.of("LEADER_READY"), ELECTION_MS);
@@ -314,6 +308,18 @@ final class Search {
             cluster.sleep(upTo(500));
         }
         cluster.clocks.requireRunningTime();
+        cluster.awaitHealthy();
+
+        // Leave the best log with the wrong clocks, so that one of them has to win the next election.
+        final SimulatedNode leader = cluster.leader();
+        links.stallLog(cluster.except(wrong));
+        cluster.send(4);
+        cluster.sleep(20 + upTo(200));
+        cluster.onFault(leader + " is killed");
+        leader.kill();
+        links.heal();
+        cluster.clocks.requireRunningTime();
+        leader.start(0);
         cluster.clocks.repair();
     }
 
