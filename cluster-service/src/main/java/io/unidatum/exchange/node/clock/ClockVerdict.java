@@ -5,10 +5,10 @@ public enum ClockVerdict {
     /** The clocks of a majority, which includes this member, agree. */
     CONFIRMED(true),
 
-    /** No majority is known to agree on a time, but the exchange's time supports this clock. */
+    /** No majority is known to agree on a time, but the exchange's time or an earlier verdict supports this clock. */
     PLAUSIBLE(true),
 
-    /** Too few members report their clocks, and this one is far from the exchange's time. */
+    /** Too few members report their clocks, and nothing else supports this one. */
     UNKNOWN(false),
 
     /** A majority agrees on another time or, if none agrees, another clock is closer to the exchange's time. */

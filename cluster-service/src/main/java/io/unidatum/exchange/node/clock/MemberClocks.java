@@ -24,6 +24,9 @@ final class MemberClocks {
     private final int majority;
     private final Reading[] readings;
 
+    /** This member's clock when it was last found right. Unset once it has been found wrong. */
+    private final Reading accepted = new Reading();
+
     MemberClocks(final int memberId, final int memberCount) {
         this.memberId = memberId;
         majority = memberCount / 2 + 1;
@@ -57,6 +60,24 @@ final class MemberClocks {
     ClockVerdict judge(final long nowNs, final long systemTimeNs, final long exchangeTimeNs) {
         final Reading own = readings[memberId];
         own.set(nowNs, systemTimeNs, exchangeTimeNs);
+        final ClockVerdict verdict = compare(own, nowNs);
+        if (verdict.mayLead()) {
+            accepted.set(nowNs, systemTimeNs, exchangeTimeNs);
+        } else if (verdict == ClockVerdict.WRONG) {
+            accepted.isSet = false;
+        } else if (systemTimeNs > exchangeTimeNs && isUnchanged(own)) {
+            // What a member has executed falls behind while the log is idle or the member is slow, and when a new
+            // leader executes entries from before the outage. None of that makes a clock wrong that was right.
+            return ClockVerdict.PLAUSIBLE;
+        }
+        return verdict;
+    }
+
+    private boolean isUnchanged(final Reading own) {
+        return accepted.isSet && Math.abs(own.systemOffsetNs - accepted.systemOffsetNs) <= TOLERANCE_NS;
+    }
+
+    private ClockVerdict compare(final Reading own, final long nowNs) {
         if (countAgreeing(own, nowNs) >= majority) {
             return ClockVerdict.CONFIRMED;
         }

@@ -68,7 +68,45 @@ class MemberClocksTest {
 
         assertThat(clocks.judge(3 * SECOND, at(900), at(3))).isEqualTo(ClockVerdict.WRONG);
         assertThat(clocks.judge(4 * SECOND, at(4), at(4))).isEqualTo(ClockVerdict.CONFIRMED);
-        assertThat(clocks.judge(9 * SECOND, at(9), at(4))).isEqualTo(ClockVerdict.UNKNOWN);
+        assertThat(clocks.judge(9 * SECOND, at(9), at(4))).isEqualTo(ClockVerdict.PLAUSIBLE);
+    }
+
+    @Test
+    void shouldKeepAcceptingAClockAmongOlderBuildsWhenTheExecutedTimeFallsBehind() {
+        final MemberClocks clocks = new MemberClocks(0, 3);
+        assertThat(clocks.judge(0, at(0), at(0))).isEqualTo(ClockVerdict.PLAUSIBLE);
+
+        assertThat(clocks.judge(10 * SECOND, at(10), at(0)))
+                .as("elected after an outage, it has executed the old leader's last entry")
+                .isEqualTo(ClockVerdict.PLAUSIBLE);
+        assertThat(clocks.judge(1_600 * SECOND, at(1_600), at(1_500)))
+                .as("the log is idle")
+                .isEqualTo(ClockVerdict.PLAUSIBLE);
+        assertThat(clocks.judge(1_600 * SECOND, at(1_603), at(1_500)))
+                .as("the clock is stepped")
+                .isEqualTo(ClockVerdict.UNKNOWN);
+        assertThat(clocks.judge(1_601 * SECOND, at(1_601), at(1_501)))
+                .as("the step is undone")
+                .isEqualTo(ClockVerdict.PLAUSIBLE);
+    }
+
+    @Test
+    void shouldNotAcceptASlowClockBecauseAReplayHasPassedItsTime() {
+        final MemberClocks clocks = new MemberClocks(0, 3);
+        clocks.judge(0, at(-900), at(-900));
+
+        assertThat(clocks.judge(SECOND, at(-899), at(1))).isEqualTo(ClockVerdict.UNKNOWN);
+    }
+
+    @Test
+    void shouldNotAcceptAWrongClockAgainWhenTheOthersFallSilent() {
+        final MemberClocks clocks = new MemberClocks(0, 3);
+        clocks.judge(0, at(900), at(900));
+        clocks.onAnswer(1, 0, 0, at(0), at(0));
+        clocks.onAnswer(2, 0, 0, at(0), at(0));
+
+        assertThat(clocks.judge(0, at(900), at(900))).isEqualTo(ClockVerdict.WRONG);
+        assertThat(clocks.judge(9 * SECOND, at(909), at(900))).isEqualTo(ClockVerdict.UNKNOWN);
     }
 
     @Test
