@@ -22,9 +22,13 @@ final class SessionOwnership {
      */
     private static final String IN_TURN = "(SELECT pg_advisory_xact_lock(hashtext('fix logon'), 0)) IS NOT NULL";
 
-    /** Some clients send whole seconds, so the same time can be that of a new Logon, but not for long. */
+    /**
+     * Some clients send whole seconds, so the same time can be that of a new Logon, but not for long. A stored time
+     * that is far ahead of both the database and this Logon dates from wrong clocks, and must not lock the session.
+     */
     private static final String IS_LATEST = """
             (logon_sent_at IS NULL OR logon_sent_at < ?
+              OR logon_sent_at > greatest(now(), ?) + interval '5 minutes'
               OR logon_sent_at = ? AND logon_at > now() - interval '2 seconds')""";
 
     /** The client resends from its oldest request that has no response yet; see {@link OpenRequests#first}. */
@@ -118,6 +122,7 @@ final class SessionOwnership {
                     row -> new Stored(row.getLong(1), row.getBoolean(2), row.getInt(3)),
                     logon.sentAt(),
                     logon.sentAt(),
+                    logon.sentAt(),
                     logon.key().purpose().text(),
                     logon.key().account(),
                     logon.key().compId());
@@ -144,6 +149,7 @@ final class SessionOwnership {
                     claim.firm(),
                     sentAt,
                     stored.sessionId(),
+                    sentAt,
                     sentAt,
                     sentAt,
                     logon.isReset(),

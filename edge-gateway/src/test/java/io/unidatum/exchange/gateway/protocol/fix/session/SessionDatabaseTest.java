@@ -86,6 +86,21 @@ class SessionDatabaseTest {
         }
     }
 
+    @Test
+    void shouldNotStayLockedByALogonFromATimeWhenTheClocksWereAhead() throws Exception {
+        try (SessionDatabase database = new SessionDatabase(postgres.connections(name))) {
+            database.migrate();
+            final SessionOwnership sessions = database.ownership(2);
+            logOn(sessions, 7, "A");
+            postgres.execute(name, "UPDATE fix.session SET logon_sent_at = now() + interval '2 minutes'");
+            assertThatThrownBy(() -> logOn(sessions, 7, "A")).hasMessage(Logon.SUPERSEDED);
+
+            postgres.execute(name, "UPDATE fix.session SET logon_sent_at = now() + interval '8 hours'");
+
+            assertThat(logOn(sessions, 7, "A")).isEqualTo(Origin.RESUMED);
+        }
+    }
+
     /** Logs an account of firm 7 on. */
     private static Origin logOn(final SessionOwnership sessions, final long account, final String compId)
             throws SQLException, FixLogonCheck.Refused {
