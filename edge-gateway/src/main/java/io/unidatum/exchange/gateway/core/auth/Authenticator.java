@@ -12,8 +12,8 @@ import java.util.function.Predicate;
  */
 public final class Authenticator {
     /**
-     * How long the signature of a cancel is accepted. Its replay cannot reach newer orders, but it reveals an order's
-     * state and uses up the account's limit on cancels.
+     * How long the signature of a cancel is accepted. Its replay reveals an order's state and uses up the account's
+     * limit on cancels. Before encoding version 12, it can also cancel a newer order with the same client order id.
      */
     public static final long LATE_CANCEL_MS = 10 * 60_000;
 

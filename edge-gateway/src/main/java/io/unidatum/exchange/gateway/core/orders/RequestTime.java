@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * When a request was made, and for how long it may take effect. Its deadline holds for every command that the request
  * causes, however long it waits in a socket, in the gateway or for a leader.
@@ -17,6 +19,9 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
 
     /** How far a client's clock may be ahead. A protocol must refuse orders with a later time. */
     public static final long MAX_AHEAD_MS = 10_000;
+
+    /** An earlier time means that the client sent seconds instead of milliseconds. */
+    public static final long EARLIEST_MS = TimeUnit.DAYS.toMillis(10 * 365);
 
     public RequestTime {
         epochMs = Math.max(0, epochMs);

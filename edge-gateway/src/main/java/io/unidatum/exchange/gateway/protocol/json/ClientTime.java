@@ -4,7 +4,6 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Digits;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
-import java.util.concurrent.TimeUnit;
 
 /** Reads the time that a REST or WebSocket client gives its request. Stateless. */
 public final class ClientTime {
@@ -16,9 +15,6 @@ public final class ClientTime {
 
     private static final int MAX_DIGITS = 15;
 
-    /** An earlier time means that the client sent seconds instead of milliseconds. */
-    private static final long EARLIEST_MS = TimeUnit.DAYS.toMillis(10 * 365);
-
     private ClientTime() {}
 
     /**
@@ -29,7 +25,7 @@ public final class ClientTime {
      */
     public static RequestTime parse(final String text, final String name, final String malformedCode) {
         final long timeMs = Digits.parse(text, MAX_DIGITS);
-        if (timeMs < EARLIEST_MS) {
+        if (timeMs < RequestTime.EARLIEST_MS) {
             throw ApiError.badRequest(malformedCode, name + " must be milliseconds (not seconds) since 1970");
         }
         return of(timeMs);

@@ -91,6 +91,10 @@ public final class Signatures {
             return RequestTime.notBefore(notBeforeMs);
         }
         final RequestTime time = timeOf(timestamp, windowMs(window, Long.MAX_VALUE));
+        if (operation.reducesRisk() && time.epochMs() < RequestTime.EARLIEST_MS) {
+            // Taken at its word, this cancel would spare every order.
+            return RequestTime.notBefore(notBeforeMs);
+        }
         final long nowMs = System.currentTimeMillis();
         if (isAhead(time, nowMs) && !operation.reducesRisk() || time.isLate(nowMs) && !operation.sendsCommand()) {
             throw stale();

@@ -214,6 +214,10 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 .thenCompose(before -> core.commands()
                         .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
                         .thenCompose(receipt -> {
+                            if (AccountCommands.cancelledBy(receipt) == 0 && AccountCommands.sparedBy(receipt) > 0) {
+                                // An empty list would tell a client with a slow clock that it has no open orders.
+                                throw Signatures.stale();
+                            }
                             if (!before.orders().isEmpty()) {
                                 return core.finder()
                                         .afterMassCancel(

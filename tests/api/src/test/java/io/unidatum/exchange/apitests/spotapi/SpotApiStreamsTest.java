@@ -250,6 +250,31 @@ class SpotApiStreamsTest {
         }
     }
 
+    @Test
+    void shouldCancelAllInASessionIfTheTimestampIsInSeconds() {
+        assertThat(trader.send("POST", "order", limit("BUY", "1", "60", "")).status())
+                .isEqualTo(200);
+        try (WsClient client = WsClient.connect(gateway.webSocketPort(), "/ws-api/v3")) {
+            client.send(signed("session.logon", List.of())).next();
+
+            client.send(RestClient.object("'id':2,'method':'openOrders.cancelAll','params':{'symbol':'DEC32USD',"
+                    + "'timestamp':" + System.currentTimeMillis() / 1_000 + "}"));
+
+            assertThat(client.next().findValuesAsText("status")).contains("CANCELED");
+        }
+    }
+
+    @Test
+    void shouldTellAClientWithASlowClockThatItsMassCancelHasSparedEverything() {
+        assertThat(trader.send("POST", "order", limit("BUY", "1", "60", "")).status())
+                .isEqualTo(200);
+
+        final RestClient.Response response =
+                trader.sendAt(System.currentTimeMillis() - 300_000, "DELETE", "openOrders", "symbol=DEC32USD");
+
+        assertThat(SpotApiClient.code(response)).as("%s", response.json()).isEqualTo(-1021);
+    }
+
     private static JsonNode event(final WsClient client, final String type) {
         return client.next(message -> message.path("event").path("e").asText().equals(type))
                 .get("event");
