@@ -159,7 +159,7 @@ public final class EdgeGateway implements AutoCloseable {
         final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.unsentTimeoutNs = ctx.limits.leaderTimeout.toNanos();
-        // The second half is kept for cancels, retries and the binary port, which limits its own share.
+        // CommandWindow shares out the second half.
         clientContext.windowSize = 2 * ctx.limits.windowSize;
         clientContext.numbersCommands = true;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));

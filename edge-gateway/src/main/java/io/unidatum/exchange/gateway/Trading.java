@@ -9,12 +9,12 @@ import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.connection.ReopenGate;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
+import io.unidatum.exchange.gateway.core.orders.CommandWindow;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.orders.RiskReserve;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
@@ -51,20 +51,11 @@ record Trading(
         final OrderRateLimit rateLimit = new OrderRateLimit(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final OrderBacklog backlog = new OrderBacklog(limits.orderBacklog, ctx.nanoClock);
-        final OrderAdmission admission = new OrderAdmission(
-                views.apiKeys(),
-                rateLimit,
-                backlog,
-                () -> client.status().pendingCommands() >= limits.windowSize,
-                ctx.nanoClock);
+        final CommandWindow window = new CommandWindow(limits.windowSize, client::freeSlots, views.apiKeys()::firmOf);
+        final OrderAdmission admission =
+                new OrderAdmission(views.apiKeys(), rateLimit, backlog, window::refuses, ctx.nanoClock);
         final CommandSender sender = new CommandSender(
-                client,
-                admission,
-                new RiskReserve(limits.windowSize / 2, views.apiKeys()::firmOf),
-                limits.orderTimeout,
-                limits.leaderTimeout,
-                roundTrips,
-                views.minNotional());
+                client, admission, window, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.minNotional());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

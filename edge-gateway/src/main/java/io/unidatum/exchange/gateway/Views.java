@@ -50,7 +50,7 @@ record Views(
         final ConnectionDirectory connections = new ConnectionDirectory();
         final MinNotionalRule minNotional = new MinNotionalRule();
         final ViewListener feed = new ViewListener(instruments, apiKeys, connections, minNotional);
-        final History history = history(ctx.neighbours, instruments, parts);
+        final History history = history(ctx.neighbours, instruments, apiKeys, parts);
         final AtomicReference<OrderBackfiller> pastOrders = new AtomicReference<>();
         final ExchangeView view = new ExchangeView(ctx.historyCacheBytes).listener(feed);
         final ReadModelAgent agent = new ReadModelAgent(
@@ -65,7 +65,7 @@ record Views(
                 },
                 () -> client.journalEnd(JOURNAL_END_NS),
                 ctx.key.publicKeyHex());
-        final ReadModel readModel = new ReadModel(agent);
+        final ReadModel readModel = new ReadModel(agent, apiKeys::firmOf);
         instruments.completeWhen(readModel::hasCaughtUp);
         apiKeys.completeWhen(readModel::hasCurrentKeys);
         connections.completeWhen(readModel::hasCaughtUp);
@@ -84,11 +84,18 @@ record Views(
     }
 
     private static History history(
-            final Neighbours neighbours, final InstrumentDirectory instruments, final StartedParts parts) {
+            final Neighbours neighbours,
+            final InstrumentDirectory instruments,
+            final ApiKeyDirectory apiKeys,
+            final StartedParts parts) {
         if (neighbours.postgresUrl.isEmpty()) {
             return null;
         }
-        return parts.keep(
-                new History(neighbours.postgresUrl, neighbours.postgresUser, neighbours.postgresPassword, instruments));
+        return parts.keep(new History(
+                neighbours.postgresUrl,
+                neighbours.postgresUser,
+                neighbours.postgresPassword,
+                instruments,
+                apiKeys::firmOf));
     }
 }

@@ -52,7 +52,7 @@ public final class GatewayLimits {
     /** The number of bytes waiting for one WebSocket client above which its updates are conflated. */
     public int webSocketQueueBytes = 256 * 1024;
 
-    /** The number of commands in flight to the cluster at which new orders are refused. */
+    /** The number of commands in flight to the cluster beyond which new orders need their firm's share of a reserve. */
     public int windowSize = 4_096;
 
     /** Maximum time that a read waits for its {@code min_sequence}. */

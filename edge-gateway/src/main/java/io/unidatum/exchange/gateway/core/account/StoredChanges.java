@@ -59,7 +59,10 @@ public final class StoredChanges {
     /** Reads the next page, or fails if PostgreSQL is unavailable or does not catch up in time. */
     CompletableFuture<Page> readOnce(
             final Set<Long> accounts, final Cursor cursor, final long until, final Duration wait) {
-        return history.query(new History.Need(until, wait), connection -> read(connection, accounts, cursor, until));
+        // A drop copy may cover several firms. It uses the share of the same one each time.
+        final long account = accounts.stream().min(Long::compare).orElse(History.GATEWAY);
+        return history.query(
+                account, new History.Need(until, wait), connection -> read(connection, accounts, cursor, until));
     }
 
     private Page read(final Connection connection, final Set<Long> accounts, final Cursor cursor, final long until)

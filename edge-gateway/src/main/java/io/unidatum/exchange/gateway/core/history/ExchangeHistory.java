@@ -233,7 +233,9 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                             view.sequence());
                 })
                 .thenCompose(reached -> history.query(
-                                new History.Need(reached.lastSequence(), wait), query.apply(reached.accounts()))
+                                account,
+                                new History.Need(reached.lastSequence(), wait),
+                                query.apply(reached.accounts()))
                         .thenApply(value -> new Result<>(value, reached.viewSequence())));
     }
 

@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
+import io.unidatum.exchange.gateway.core.share.QueueSlots;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
@@ -27,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -40,6 +42,12 @@ import org.slf4j.LoggerFactory;
  * and run while the database is down. Thread safe.
  */
 public final class History implements AutoCloseable {
+    /** Stands for the account in the gateway's own queries, which have a share of the queue as a firm does. */
+    public static final long GATEWAY = -1;
+
+    /** Stands for the account in queries of public data, which share the queue as one firm. */
+    private static final long PUBLIC = 0;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
     private static final int THREADS = 3;
     private static final int MAX_WAITING = 256;
@@ -54,11 +62,19 @@ public final class History implements AutoCloseable {
 
     private final HikariDataSource dataSource;
     private final ThreadPoolExecutor executor;
+    private final QueueSlots slots;
     private final OrderRows orderRows;
     private volatile BooleanSupplier isHistoryLost = () -> false;
     private volatile long nextWarningNs = System.nanoTime();
 
-    public History(final String url, final String user, final String password, final InstrumentDirectory instruments) {
+    /** {@code firmOf} maps an account to the master whose share of the waiting queries it uses. */
+    public History(
+            final String url,
+            final String user,
+            final String password,
+            final InstrumentDirectory instruments,
+            final LongUnaryOperator firmOf) {
+        this.slots = new QueueSlots(MAX_WAITING, firmOf);
         this.orderRows = new OrderRows(instruments);
         final DataSource direct = GatewayPostgres.connectTo(url, user, password, GatewayPostgres.PROBED_NAME);
         final PoolBuilder pool = new PoolBuilder("gateway-history", direct, THREADS)
@@ -89,12 +105,12 @@ public final class History implements AutoCloseable {
 
     /** Checks whether the database responds. Fails if no connection can be obtained. */
     public CompletableFuture<Boolean> probe() {
-        return run(connection -> connection.isValid(1));
+        return run(GATEWAY, connection -> connection.isValid(1));
     }
 
     /** An account's order; null if there is none. Fails with HISTORY_ARCHIVED if it may be in the archive. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
-        return query(need, connection -> {
+        return query(account, need, connection -> {
             final String sql = OrderRows.ORDERS + " WHERE order_id = ? AND account_id = ?";
             final Stored<List<OrderRecord>> found = Stored.read(
                     connection,
@@ -115,6 +131,7 @@ public final class History implements AutoCloseable {
     CompletableFuture<List<OrderRecord>> orders(final long account, final List<Long> orderIds, final Need need) {
         final String sql = OrderRows.ORDERS + " WHERE order_id = ANY (?) AND account_id = ?";
         return query(
+                account,
                 need,
                 connection -> orderRows.read(
                         connection,
@@ -133,15 +150,18 @@ public final class History implements AutoCloseable {
             final OrderFilter filter, final Need need, final long asOf) {
         // Wait for the ledger even if the page is already full, because an order that the tables still show as open may
         // have closed and belong on this page.
-        return query(need, Stored.of(filter.account(), connection -> orderRows.closed(connection, filter, asOf)));
+        return query(
+                filter.account(),
+                need,
+                Stored.of(filter.account(), connection -> orderRows.closed(connection, filter, asOf)));
     }
 
     /**
      * Returns an order's stored fills, oldest first. A very long list is truncated, and the latest are missing if the
      * ledger does not reach the given sequence within a moment.
      */
-    public CompletableFuture<List<Fill>> fills(final long orderId, final long sequence) {
-        return querySoon(sequence, connection -> {
+    public CompletableFuture<List<Fill>> fills(final long account, final long orderId, final long sequence) {
+        return querySoon(account, sequence, connection -> {
             final List<Fill> fills = new ArrayList<>();
             OrderRows.readFills(connection, List.of(orderId), Map.of(orderId, fills));
             return fills;
@@ -151,14 +171,14 @@ public final class History implements AutoCloseable {
     /** A market's last trades up to an instrument sequence, newest first. */
     public CompletableFuture<List<FeedMessage.Trade>> trades(
             final int instrumentId, final long lastSequence, final int limit, final Need need) {
-        return query(need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
+        return query(PUBLIC, need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
     /**
      * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
      */
     public CompletableFuture<List<OrderBackfill>> pasts(final List<Long> orderIds, final Need need) {
-        return query(need, connection -> BackfillRows.read(connection, orderIds));
+        return query(GATEWAY, need, connection -> BackfillRows.read(connection, orderIds));
     }
 
     @Override
@@ -201,9 +221,12 @@ public final class History implements AutoCloseable {
     /**
      * Runs a query once the ledger has caught up, and asks it to commit what it is holding back. Fails with an
      * {@link ApiException} HISTORY_UNAVAILABLE on error or timeout.
+     *
+     * @param account whose firm's share of the queue the query uses.
      */
-    public <T> CompletableFuture<T> query(final Need need, final SqlQuery<T> query) {
+    public <T> CompletableFuture<T> query(final long account, final Need need, final SqlQuery<T> query) {
         return queryWhen(
+                account,
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence(),
                 need.timeout(),
                 query);
@@ -216,6 +239,7 @@ public final class History implements AutoCloseable {
     <T> CompletableFuture<T> queryPatiently(final Need need, final SqlQuery<T> query) {
         final long hurryNs = System.nanoTime() + need.timeout().toNanos() / 2;
         return queryWhen(
+                PUBLIC,
                 connection ->
                         LedgerProgress.request(connection, hasPassed(hurryNs) ? need.sequence() : 0) >= need.sequence(),
                 need.timeout(),
@@ -223,9 +247,10 @@ public final class History implements AutoCloseable {
     }
 
     /** Like {@link #query}, but reads what is stored if the ledger does not catch up within a moment. */
-    <T> CompletableFuture<T> querySoon(final long sequence, final SqlQuery<T> query) {
+    <T> CompletableFuture<T> querySoon(final long account, final long sequence, final SqlQuery<T> query) {
         final long readNs = System.nanoTime() + BRIEF_WAIT.toNanos();
         return queryWhen(
+                account,
                 connection -> LedgerProgress.request(connection, sequence) >= sequence || hasPassed(readNs),
                 BRIEF_WAIT.plusSeconds(QUERY_TIMEOUT_SECONDS),
                 query);
@@ -236,7 +261,7 @@ public final class History implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> queryWhen(
-            final SqlQuery<Boolean> isWritten, final Duration timeout, final SqlQuery<T> query) {
+            final long account, final SqlQuery<Boolean> isWritten, final Duration timeout, final SqlQuery<T> query) {
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }
@@ -250,7 +275,7 @@ public final class History implements AutoCloseable {
         };
         final CompletableFuture<T> result = new CompletableFuture<>();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        attempt(atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
+        attempt(account, atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
         return result;
     }
 
@@ -259,12 +284,13 @@ public final class History implements AutoCloseable {
 
     /** Polls until there is a result, releasing the connection between attempts. */
     private <T> void attempt(
+            final long account,
             final SqlQuery<Found<T>> now,
             final SqlQuery<Found<T>> later,
             final long deadlineNs,
             final long pollMs,
             final CompletableFuture<T> result) {
-        run(now).whenComplete((found, failure) -> {
+        run(account, now).whenComplete((found, failure) -> {
             if (failure != null) {
                 warn(failure);
                 result.completeExceptionally(unavailable(failure));
@@ -276,7 +302,7 @@ public final class History implements AutoCloseable {
             } else {
                 final long nextPollMs = Math.min(2 * pollMs, MAX_POLL_MS);
                 CompletableFuture.delayedExecutor(pollMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(later, later, deadlineNs, nextPollMs, result));
+                        .execute(() -> attempt(account, later, later, deadlineNs, nextPollMs, result));
             }
         });
     }
@@ -287,10 +313,15 @@ public final class History implements AutoCloseable {
                 : ApiError.unavailable(UNAVAILABLE, "old orders cannot be read now: try again later");
     }
 
-    private <T> CompletableFuture<T> run(final SqlQuery<T> query) {
+    private <T> CompletableFuture<T> run(final long account, final SqlQuery<T> query) {
+        final Runnable release = slots.tryTake(account);
+        if (release == null) {
+            return CompletableFuture.failedFuture(overloaded());
+        }
         final CompletableFuture<T> result = new CompletableFuture<>();
         try {
             executor.execute(() -> {
+                release.run();
                 try (Connection connection = dataSource.getConnection()) {
                     result.complete(query.run(connection));
                 } catch (final SQLException | RuntimeException ex) {
@@ -298,10 +329,14 @@ public final class History implements AutoCloseable {
                 }
             });
         } catch (final RejectedExecutionException ex) {
-            result.completeExceptionally(
-                    ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again"));
+            release.run();
+            result.completeExceptionally(overloaded());
         }
         return result;
+    }
+
+    private static ApiException overloaded() {
+        return ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again");
     }
 
     /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */

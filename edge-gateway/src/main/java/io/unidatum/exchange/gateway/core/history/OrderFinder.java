@@ -169,7 +169,8 @@ public final class OrderFinder {
                 .filter(OrderRecord::lacksFills)
                 .mapToLong(OrderRecord::sequence)
                 .reduce(0, Math::max);
-        return history.querySoon(sequence, connection -> BackfillRows.read(connection, lacking))
+        return history.querySoon(
+                        orders.get(0).account(), sequence, connection -> BackfillRows.read(connection, lacking))
                 .exceptionally(failure -> List.of())
                 .thenApply(pasts -> {
                     final Map<Long, List<Fill>> written = new HashMap<>();
@@ -304,7 +305,7 @@ public final class OrderFinder {
         if (order == null || order.hasAllFills() || history == null) {
             return CompletableFuture.completedFuture(order);
         }
-        return history.fills(order.orderId(), order.sequence())
+        return history.fills(order.account(), order.orderId(), order.sequence())
                 .handle((written, failure) -> failure == null ? withFills(order, written, Integer.MAX_VALUE) : order);
     }
 

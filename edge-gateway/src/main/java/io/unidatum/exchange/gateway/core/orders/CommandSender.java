@@ -40,7 +40,7 @@ public final class CommandSender {
 
     private final ClusterClient client;
     private final OrderAdmission admission;
-    private final RiskReserve reserve;
+    private final CommandWindow window;
     private final long timeoutNs;
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
@@ -50,7 +50,7 @@ public final class CommandSender {
     /**
      * Creates a sender.
      *
-     * @param reserve the last slots of the client's window.
+     * @param window shares out the client's window.
      * @param timeout the time after which a command without a response is in doubt.
      * @param leaderTimeout the time without any response from the cluster after which commands fail fast.
      * @param roundTrips records the latency of each outcome.
@@ -58,14 +58,14 @@ public final class CommandSender {
     public CommandSender(
             final ClusterClient client,
             final OrderAdmission admission,
-            final RiskReserve reserve,
+            final CommandWindow window,
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
             final MinNotionalRule minNotional) {
         this.client = client;
         this.admission = admission;
-        this.reserve = reserve;
+        this.window = window;
         this.minNotional = minNotional;
         this.deadlines =
                 new CommandDeadlines(client::clusterTimeNs, client::clusterTimeAheadMs, minNotional::encodingVersion);
@@ -143,7 +143,9 @@ public final class CommandSender {
                     ApiError.rateLimited("too many requests of this kind a second: slow down", 1));
         }
         final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
-        if (!offer(command.account(), command.buffer(), 0, command.length(), timeoutNs, outcome)) {
+        final boolean reducesRisk = RiskReduction.appliesTo(command.buffer(), 0);
+        final Runnable release = window.tryTake(command.account(), 1, reducesRisk, false);
+        if (!offer(release, command.buffer(), 0, command.length(), timeoutNs, outcome)) {
             outcome.future.completeExceptionally(overloaded());
         }
         return outcome.future;
@@ -162,11 +164,13 @@ public final class CommandSender {
         if (isWithoutLeader()) {
             return CompletableFuture.failedFuture(noLeader());
         }
-        if (needsReserve(1)) {
+        final EncodedCommand test = EncodedCommand.test(header, command);
+        final Runnable release = window.tryTake(caller.account(), 1, false, false);
+        if (release == null) {
             return CompletableFuture.failedFuture(overloaded());
         }
-        final EncodedCommand test = EncodedCommand.test(header, command);
-        return client.test(test.buffer(), 0, test.length(), timeoutNs).exceptionally(failure -> {
+        final CompletableFuture<OrderVerdict> verdict = client.test(test.buffer(), 0, test.length(), timeoutNs);
+        return verdict.whenComplete((value, failure) -> release.run()).exceptionally(failure -> {
             // A test order has no effect, so a missing response is reported as a plain failure rather than as IN_DOUBT.
             throw isConnected() ? overloaded() : noLeader();
         });
@@ -208,7 +212,8 @@ public final class CommandSender {
             final boolean reducesRisk =
                     commands.stream().allMatch(command -> RiskReduction.appliesTo(command.buffer(), 0));
             final long account = commands.get(0).account();
-            failure = offerAll(account, reducesRisk, buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
+            final Runnable release = window.tryTake(account, outcomes.length, reducesRisk, false);
+            failure = offerAll(release, buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
         }
         if (failure != null) {
             futures.forEach(future -> future.completeExceptionally(failure));
@@ -217,13 +222,14 @@ public final class CommandSender {
     }
 
     /**
-     * Sends pre-encoded commands. Does not allocate for a single command.
+     * Sends pre-encoded commands. Does not allocate for a single command, unless it needs a reserve.
      *
      * @param commands contiguous commands, each starting with its message header.
      * @param orders the number of commands that place or change orders, which are charged to the rate limit. A batch
      *     without any reduces risk.
      * @param validUntilNs the latest expiry among the commands, in cluster time.
      * @param listeners the first {@code count} elements receive the outcomes.
+     * @param isPortFull whether the orders exceed their protocol's limit, and so need the reserve.
      * @return null if the commands were submitted, otherwise the reason why none was.
      */
     public OrderAdmission.Refusal send(
@@ -234,7 +240,8 @@ public final class CommandSender {
             final int orders,
             final long validUntilNs,
             final CommandListener[] listeners,
-            final int count) {
+            final int count,
+            final boolean isPortFull) {
         final boolean reducesRisk = count == 1 ? RiskReduction.appliesTo(commands, offset) : orders == 0;
         final OrderAdmission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
         if (refusal != null) {
@@ -248,61 +255,56 @@ public final class CommandSender {
         // A cancel takes effect after its validUntil too, so it is given time to outlast an election.
         final long minLifeNs = reducesRisk && RiskReduction.isCancel(commands, offset) ? timeoutNs : MIN_TIMEOUT_NS;
         final long lifeNs = Math.max(minLifeNs, Math.min(MAX_TIMEOUT_NS, leftNs));
+        final Runnable release = window.tryTake(caller.account(), count, reducesRisk, isPortFull);
         final boolean isSent = count == 1
-                ? offer(caller.account(), commands, offset, length, lifeNs, listeners[0])
-                : offerAll(
-                        caller.account(),
-                        reducesRisk,
-                        commands,
-                        offset,
-                        length,
-                        lifeNs,
-                        Arrays.copyOf(listeners, count));
+                ? offer(release, commands, offset, length, lifeNs, listeners[0])
+                : offerAll(release, commands, offset, length, lifeNs, Arrays.copyOf(listeners, count));
         return isSent ? null : OrderAdmission.Refusal.OVERLOADED;
     }
 
-    /** Hands a command to the cluster client. Returns false if the window has no room for it. */
+    /** Whether an account's firm has room for orders in the window's reserve. Takes a lock. */
+    public boolean hasReserveFor(final long account, final int orders) {
+        return window.hasReserveFor(account, orders);
+    }
+
+    /**
+     * Hands a command to the cluster client. Returns false if the window has no room for it.
+     *
+     * @param release the result of {@link CommandWindow#tryTake}.
+     */
     private boolean offer(
-            final long account,
+            final Runnable release,
             final DirectBuffer command,
             final int offset,
             final int length,
             final long lifeNs,
             final CommandListener listener) {
-        if (!needsReserve(1)) {
+        if (release == CommandWindow.UNCOUNTED) {
             return client.submit(command, offset, length, lifeNs, listener);
         }
-        return RiskReduction.appliesTo(command, offset)
-                && offerReserved(
-                        account,
-                        new CommandListener[] {listener},
-                        reserved -> client.submit(command, offset, length, lifeNs, reserved[0]));
+        return offerReserved(
+                release,
+                new CommandListener[] {listener},
+                reserved -> client.submit(command, offset, length, lifeNs, reserved[0]));
     }
 
-    /** Hands a batch to the cluster client. Returns false if the window has no room for all of it. */
+    /** Like {@link #offer}, for a batch. Returns false if the window has no room for all of it. */
     private boolean offerAll(
-            final long account,
-            final boolean reducesRisk,
+            final Runnable release,
             final DirectBuffer commands,
             final int offset,
             final int length,
             final long lifeNs,
             final CommandListener[] listeners) {
-        if (!needsReserve(listeners.length)) {
+        if (release == CommandWindow.UNCOUNTED) {
             return client.submitBatch(commands, offset, length, lifeNs, listeners);
         }
-        return reducesRisk
-                && offerReserved(
-                        account, listeners, reserved -> client.submitBatch(commands, offset, length, lifeNs, reserved));
+        return offerReserved(
+                release, listeners, reserved -> client.submitBatch(commands, offset, length, lifeNs, reserved));
     }
 
-    private boolean needsReserve(final int commands) {
-        return client.freeSlots() - commands < reserve.size();
-    }
-
-    private boolean offerReserved(
-            final long account, final CommandListener[] listeners, final Predicate<CommandListener[]> submit) {
-        final Runnable release = reserve.tryTake(account, listeners.length);
+    private static boolean offerReserved(
+            final Runnable release, final CommandListener[] listeners, final Predicate<CommandListener[]> submit) {
         if (release == null) {
             return false;
         }

@@ -5,7 +5,6 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -23,14 +22,13 @@ public final class OrderAdmission {
     private final CommandLimits commandLimits;
     private final RecentRequests recent;
     private final OrderBacklog backlog;
-    private final BooleanSupplier isWindowFull;
+    private final Window window;
 
-    /** {@code isWindowFull} tells whether the cluster client's remaining room must be kept for cancels. */
     public OrderAdmission(
             final ApiKeyDirectory keys,
             final OrderRateLimit rateLimit,
             final OrderBacklog backlog,
-            final BooleanSupplier isWindowFull,
+            final Window window,
             final NanoClock clock) {
         this.keys = keys;
         this.rateLimit = rateLimit;
@@ -38,7 +36,13 @@ public final class OrderAdmission {
         this.commandLimits = new CommandLimits(keys::firmOf, clock);
         this.recent = new RecentRequests(clock);
         this.backlog = backlog;
-        this.isWindowFull = isWindowFull;
+        this.window = window;
+    }
+
+    /** The room for commands in flight to the cluster. */
+    public interface Window {
+        /** Whether the remaining room must be kept for cancels and for other firms. */
+        boolean refuses(long account, int orders);
     }
 
     /** The reasons for refusing to send commands. */
@@ -91,7 +95,7 @@ public final class OrderAdmission {
         if (orders == 0) {
             return;
         }
-        if (access == Access.TRADE && isExcess(origin, fingerprint)) {
+        if (access == Access.TRADE && isExcess(origin, orders, fingerprint)) {
             throw OVERLOAD;
         }
         try {
@@ -109,20 +113,22 @@ public final class OrderAdmission {
 
     /** Whether an order must be refused with {@link #OVERLOAD}. */
     public boolean isExcess(final CommandOrigin origin) {
-        return isExcess(origin, origin.requestId().fingerprint());
+        return isExcess(origin, 1, origin.requestId().fingerprint());
     }
 
-    private boolean isExcess(final CommandOrigin origin, final long fingerprint) {
+    private boolean isExcess(final CommandOrigin origin, final int orders, final long fingerprint) {
         // A counted order was admitted earlier, and may be the second half of a replacement.
         if (origin.isCounted() || origin.isReplayOnly()) {
             return false;
         }
-        final boolean isFull = origin.isFromSession() ? isWindowFull.getAsBoolean() : isOverloaded();
+        final boolean isFull = origin.isFromSession()
+                ? window.refuses(origin.account(), orders)
+                : isOverloaded(origin.account(), orders);
         return isFull && !recent.contains(fingerprint);
     }
 
-    private boolean isOverloaded() {
-        return backlog.refuses() || isWindowFull.getAsBoolean();
+    private boolean isOverloaded(final long account, final int orders) {
+        return backlog.refuses() || window.refuses(account, orders);
     }
 
     /**
@@ -131,7 +137,7 @@ public final class OrderAdmission {
      */
     boolean tryCount(final Caller caller) {
         permit(caller, Access.TRADE);
-        return !isOverloaded() && rateLimit.tryAdmit(caller.account(), 1);
+        return !isOverloaded(caller.account(), 1) && rateLimit.tryAdmit(caller.account(), 1);
     }
 
     boolean hasAdmitted(final RequestId requestId) {
@@ -141,7 +147,7 @@ public final class OrderAdmission {
     /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
     void admitTest(final Caller caller) {
         permit(caller, Access.TRADE);
-        if (isOverloaded()) {
+        if (isOverloaded(caller.account(), 1)) {
             throw OVERLOAD;
         }
         testLimit.admit(caller.account(), 1);

@@ -5,7 +5,7 @@ import io.unidatum.exchange.client.CommandListener;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 
-/** The listener of a command in the {@link RiskReserve}. It gives the slot back when the command ends. */
+/** The listener of a command in a reserve of the {@link CommandWindow}. It frees the slot when the command ends. */
 record ReservedListener(CommandListener listener, Runnable release) implements CommandListener {
     @Override
     public CommandIdentity identity() {

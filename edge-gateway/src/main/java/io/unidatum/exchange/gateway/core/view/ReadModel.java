@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.share.QueueSlots;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Gives any thread asynchronous access to the exchange view.
@@ -25,12 +27,16 @@ import java.util.function.Function;
 public final class ReadModel {
     private static final String CUT_OFF = "the cluster does not answer this gateway: recent changes may be missing";
     private static final String LATE = "this gateway is behind the journal: recent changes arrive late";
+    private static final int MAX_QUERIES = 20_000;
 
     private final ReadModelAgent agent;
+    private final QueueSlots slots;
     private final ActiveAccounts<Long> expected;
 
-    public ReadModel(final ReadModelAgent agent) {
+    /** {@code firmOf} maps an account to the master whose share of the pending queries it uses. */
+    public ReadModel(final ReadModelAgent agent, final LongUnaryOperator firmOf) {
         this.agent = agent;
+        this.slots = new QueueSlots(MAX_QUERIES, firmOf);
         this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
     }
 
@@ -109,7 +115,15 @@ public final class ReadModel {
         if (promised != null && agent.sequence() >= promised) {
             expected.update(account, latest -> promised.equals(latest) ? null : latest);
         }
-        return agent.query(Math.max(minSequence, promised == null ? 0 : promised), wait, query);
+        final Runnable release = slots.tryTake(account);
+        if (release == null) {
+            return CompletableFuture.failedFuture(
+                    ApiError.unavailable("OVERLOADED", "too many requests at once: try again in a moment"));
+        }
+        final CompletableFuture<T> result =
+                agent.query(Math.max(minSequence, promised == null ? 0 : promised), wait, query);
+        result.whenComplete((value, failure) -> release.run());
+        return result;
     }
 
     /** An account's order, waiting for a sequence as {@link #query} does; null if the view does not have it. */

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,7 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class ReadModelAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
     private static final String CATCHING_UP = "is catching up with the journal";
-    private static final int MAX_QUERIES = 20_000;
     private static final int QUERIES_PER_STEP = 256;
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long COMPLETION_NS = TimeUnit.SECONDS.toNanos(2);
@@ -61,7 +59,6 @@ public final class ReadModelAgent implements Agent {
     private final ManyToOneConcurrentLinkedQueue<Runnable> tasks = new ManyToOneConcurrentLinkedQueue<>();
     private final ManyToOneConcurrentLinkedQueue<ViewQuery<?>> queue = new ManyToOneConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> historyLost = new CompletableFuture<>();
-    private final AtomicInteger queries = new AtomicInteger();
     private final PriorityQueue<ViewQuery<?>> waiting =
             new PriorityQueue<>(Comparator.comparingLong((ViewQuery<?> query) -> query.minSequence()));
 
@@ -193,13 +190,7 @@ public final class ReadModelAgent implements Agent {
         if (!caughtUp) {
             return CompletableFuture.failedFuture(catchingUp());
         }
-        if (queries.incrementAndGet() > MAX_QUERIES) {
-            queries.decrementAndGet();
-            return CompletableFuture.failedFuture(
-                    ApiError.unavailable("OVERLOADED", "too many requests at once: try again in a moment"));
-        }
         final CompletableFuture<T> result = new CompletableFuture<>();
-        result.whenComplete((value, failure) -> queries.decrementAndGet());
         queue.offer(new ViewQuery<>(minSequence, System.nanoTime() + wait.toNanos(), function, result));
         // Wake the thread only if the query can run now. Other queries are checked after the next journal poll, at most
         // one idle period later.
@@ -262,7 +253,7 @@ public final class ReadModelAgent implements Agent {
             count++;
         }
         if (historyLost.isDone()) {
-            if (queries.get() > 0) {
+            if (!queue.isEmpty() || !waiting.isEmpty()) {
                 failAll(ApiError.historyLost());
             }
             return count;

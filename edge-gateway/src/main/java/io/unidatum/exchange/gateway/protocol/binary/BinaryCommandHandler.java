@@ -254,7 +254,9 @@ final class BinaryCommandHandler {
         if (isWindowFull(session, count, reducesRisk)) {
             return RejectCode.WINDOW_FULL;
         }
-        if (!responses.take(taken, count, reducesRisk)) {
+        final boolean isPortFull = !reducesRisk && responses.isFull(count);
+        final boolean mayExceed = reducesRisk || isPortFull && sender.hasReserveFor(session.caller.account(), count);
+        if (!responses.take(taken, count, mayExceed)) {
             return RejectCode.OVERLOADED;
         }
         final boolean isBatch = CommandGate.templateId(buffer, offset) == BatchDecoder.TEMPLATE_ID;
@@ -278,7 +280,15 @@ final class BinaryCommandHandler {
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
         final OrderAdmission.Refusal refusal = sender.send(
-                session.caller, buffer, first, offset + length - first, gate.orders(), gate.validUntil(), taken, count);
+                session.caller,
+                buffer,
+                first,
+                offset + length - first,
+                gate.orders(),
+                gate.validUntil(),
+                taken,
+                count,
+                isPortFull);
         if (refusal == null) {
             session.inFlight += count;
             return RejectCode.NULL_VAL;

@@ -21,13 +21,18 @@ final class ResponseQueue {
         this.wake = wake;
     }
 
+    /** Whether {@code count} more commands would exceed the window. */
+    boolean isFull(final int count) {
+        return inFlight() + count > window;
+    }
+
     /**
-     * Acquires {@code count} objects from the pool, or none if they do not fit in the window. Commands that reduce risk
-     * always fit, because other sessions could use up any reserve here. Their session's window and the cluster client's
-     * bound them.
+     * Acquires {@code count} objects from the pool, or none if they do not fit in the window.
+     *
+     * @param mayExceed true for commands that have another bound: a reserve of the cluster client's window.
      */
-    boolean take(final PendingResponse[] responses, final int count, final boolean reducesRisk) {
-        if (!reducesRisk && inFlight() + count > window) {
+    boolean take(final PendingResponse[] responses, final int count, final boolean mayExceed) {
+        if (!mayExceed && isFull(count)) {
             return false;
         }
         while (pool.size() < count) {

@@ -25,11 +25,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,9 @@ import org.postgresql.PGNotification;
 /** Tests history queries against a real PostgreSQL with the ledger's schema. */
 class HistoryTest {
     private static final InstrumentDirectory INSTRUMENTS = new InstrumentDirectory();
+
+    private static final long SUB_ACCOUNT = 1003;
+    private static final LongUnaryOperator FIRM_OF = account -> account == SUB_ACCOUNT ? 1001 : account;
 
     private static final long WRITTEN = 100;
     private static final History.Need NOW = new History.Need(WRITTEN, Duration.ZERO);
@@ -100,7 +105,7 @@ class HistoryTest {
                     + " 6, 12, '2026-01-02T03:04:05.678901Z', 1), (8, 71, 1, 6, 10000000000, 40, 40, 11, 10, 1001,"
                     + " 1001, 4, 8, '2026-01-02T03:04:06Z', 2)");
         }
-        history = new History(postgres.url(database), "postgres", "", INSTRUMENTS);
+        history = new History(postgres.url(database), "postgres", "", INSTRUMENTS, FIRM_OF);
     }
 
     @AfterAll
@@ -177,7 +182,7 @@ class HistoryTest {
                 Statement statement = ledger.createStatement()) {
             statement.execute("LISTEN " + LedgerProgress.CHANNEL);
 
-            assertThat(history.fills(10, WRITTEN + 1).join()).hasSize(2);
+            assertThat(history.fills(1001, 10, WRITTEN + 1).join()).hasSize(2);
             assertThat(ledger.unwrap(PGConnection.class).getNotifications(30_000))
                     .isNotEmpty();
         }
@@ -243,9 +248,9 @@ class HistoryTest {
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofMillis(100));
         final Span first = Span.newest(1).startingAt(0);
 
-        assertThat(history.query(more, trades(first)).join()).containsExactly(7L, 8L);
+        assertThat(history.query(1001, more, trades(first)).join()).containsExactly(7L, 8L);
         for (final Span open : List.of(Span.newest(2).startingAt(0), first.startingAt(8), Span.newest(1))) {
-            assertThatThrownBy(() -> history.query(more, trades(open)).join())
+            assertThatThrownBy(() -> history.query(1001, more, trades(open)).join())
                     .as(open.toString())
                     .hasMessageContaining("HISTORY_UNAVAILABLE");
         }
@@ -254,11 +259,11 @@ class HistoryTest {
     @Test
     void shouldFetchCommittedRowsOnceAndUncommittedRowsAgain() throws SQLException {
         final Span all = Span.newest(10).startingAt(0);
-        assertThat(history.query(NOW, trades(all)).join()).containsExactly(7L, 8L);
+        assertThat(history.query(1001, NOW, trades(all)).join()).containsExactly(7L, 8L);
         assertThat(asked).hasValue(1);
 
         final History.Need more = new History.Need(WRITTEN + 1, Duration.ofSeconds(30));
-        final CompletableFuture<List<Long>> answer = history.query(more, trades(all));
+        final CompletableFuture<List<Long>> answer = history.query(1001, more, trades(all));
         await().until(() -> asked.get() == 2);
         moveLedgerTo(WRITTEN + 1);
         try {
@@ -279,6 +284,34 @@ class HistoryTest {
         });
     }
 
+    @Test
+    void shouldTakeQueriesOfOtherFirmsWhileOneFillsTheQueue() {
+        final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        final List<CompletableFuture<Boolean>> admitted = new ArrayList<>();
+        final CompletableFuture<OrderRecord> other;
+        final CompletableFuture<Boolean> probe;
+        try {
+            for (int thread = 0; thread < 3; thread++) {
+                admitted.add(history.query(1001, NOW, connection -> asked.incrementAndGet() > 0 && gate.join()));
+            }
+            await().until(() -> asked.get() == 3);
+            for (int i = 0; i < 224; i++) {
+                admitted.add(history.query(1001, NOW, connection -> true));
+            }
+            assertThatThrownBy(() -> history.order(SUB_ACCOUNT, 10, NOW).getNow(null))
+                    .hasMessageContaining("OVERLOADED");
+            other = history.order(1002, 14, NOW);
+            probe = history.probe();
+        } finally {
+            gate.complete(true);
+        }
+
+        assertThat(other.join().orderId()).isEqualTo(14);
+        assertThat(probe.join()).isTrue();
+        assertThat(admitted).allMatch(CompletableFuture::join);
+        assertThat(history.order(1001, 10, NOW).join()).isNotNull();
+    }
+
     private static void moveLedgerTo(final long sequence) throws SQLException {
         try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
@@ -290,7 +323,7 @@ class HistoryTest {
     void shouldLaunchWithNoDatabaseAndReportUnavailability() {
         assertThat(history.probe().join()).isTrue();
         try (History none = new History(
-                "jdbc:postgresql://127.0.0.1:" + FreePorts.basePort(1) + "/none", "nobody", "", INSTRUMENTS)) {
+                "jdbc:postgresql://127.0.0.1:" + FreePorts.basePort(1) + "/none", "nobody", "", INSTRUMENTS, FIRM_OF)) {
             assertThatThrownBy(() -> none.probe().join()).hasRootCauseInstanceOf(IOException.class);
         }
     }
@@ -305,7 +338,8 @@ class HistoryTest {
                                 + database + "?targetServerType=preferPrimary",
                         "postgres",
                         "",
-                        INSTRUMENTS)) {
+                        INSTRUMENTS,
+                        FIRM_OF)) {
             await().ignoreExceptions().until(() -> second.probe().join());
         }
     }

@@ -60,7 +60,8 @@ class HttpOverloadTest {
     private final ApiSecrets secrets = new ApiSecrets("0123456789abcdef".getBytes(US_ASCII));
     private final OrderRateLimit rateLimit = new OrderRateLimit(100, 10, account -> account, nowNs::get);
     private final OrderBacklog backlog = new OrderBacklog(1, nowNs::get);
-    private final OrderAdmission admission = new OrderAdmission(keys, rateLimit, backlog, () -> false, nowNs::get);
+    private final OrderAdmission admission =
+            new OrderAdmission(keys, rateLimit, backlog, (account, count) -> false, nowNs::get);
     private final RestLoad load = new RestLoad(
             Duration.ZERO,
             nowNs::get,
@@ -180,7 +181,7 @@ class HttpOverloadTest {
 
     private RestVerticle server() {
         final OrderAdmission ofRouter = new OrderAdmission(
-                keys, rateLimit, new OrderBacklog(0, nowNs::get), () -> isRouterOverloaded, nowNs::get);
+                keys, rateLimit, new OrderBacklog(0, nowNs::get), (account, count) -> isRouterOverloaded, nowNs::get);
         final OrderService orders = new OrderService(null, ofRouter, null, null, null);
         final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);

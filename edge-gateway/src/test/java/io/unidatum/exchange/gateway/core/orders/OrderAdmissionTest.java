@@ -18,8 +18,8 @@ class OrderAdmissionTest {
     private boolean isWindowFull;
     private final OrderBacklog backlog = new OrderBacklog(1, () -> nowNs);
     private final OrderRateLimit rateLimit = new OrderRateLimit(100, 0, account -> account, () -> nowNs);
-    private final OrderAdmission admission =
-            new OrderAdmission(new ApiKeyDirectory(), rateLimit, backlog, () -> isWindowFull, () -> nowNs);
+    private final OrderAdmission admission = new OrderAdmission(
+            new ApiKeyDirectory(), rateLimit, backlog, (account, orders) -> isWindowFull, () -> nowNs);
 
     @Test
     void shouldRefuseNewOrdersUnderOverloadWithoutChargingOrRememberingThem() {

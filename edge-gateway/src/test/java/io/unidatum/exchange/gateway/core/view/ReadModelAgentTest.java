@@ -13,6 +13,7 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -63,9 +64,30 @@ class ReadModelAgentTest {
                 step(agent, "an answer", answer::isDone);
                 assertThat(answer.join()).isEqualTo(1);
                 assertThat(agent.status().sequence()).isGreaterThanOrEqualTo(order.lastSequence());
+                assertQueriesAreSharedOut(agent);
                 agent.onClose();
             }
         }
+    }
+
+    /** Queries pile up while the agent is not stepped. */
+    private static void assertQueriesAreSharedOut(final ReadModelAgent agent) {
+        final long subAccount = ACCOUNT + 1;
+        final ReadModel model = new ReadModel(agent, account -> account == subAccount ? ACCOUNT : account);
+        final List<CompletableFuture<Long>> admitted = new ArrayList<>();
+        for (int i = 0; i < 17_500; i++) {
+            admitted.add(model.query(ACCOUNT, 0, WAIT, ExchangeView::sequence));
+        }
+        assertThatThrownBy(() ->
+                        model.query(subAccount, 0, WAIT, ExchangeView::sequence).getNow(null))
+                .hasMessageContaining("OVERLOADED");
+        admitted.add(model.query(ACCOUNT + 2, 0, WAIT, ExchangeView::sequence));
+
+        step(agent, "all answers", () -> admitted.stream().allMatch(CompletableFuture::isDone));
+        assertThat(admitted).noneMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(model.query(ACCOUNT, 0, WAIT, ExchangeView::sequence))
+                .as("a query after the flood")
+                .isNotDone();
     }
 
     private static CompletableFuture<Integer> openOrders(final ReadModelAgent agent) {

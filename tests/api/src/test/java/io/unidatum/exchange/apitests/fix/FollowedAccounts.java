@@ -43,7 +43,7 @@ final class FollowedAccounts implements AutoCloseable {
         ctx.key = cluster.gatewayKey();
         ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
         client = ClusterClient.launch(ctx);
-        history = new History(books.postgresUrl(), "postgres", "", instruments);
+        history = new History(books.postgresUrl(), "postgres", "", instruments, account -> account);
         final AtomicReference<ReadModel> readModel = new AtomicReference<>();
         executions = Executions.of(
                 feed, history, instruments, task -> readModel.get().execute(task));
@@ -59,7 +59,7 @@ final class FollowedAccounts implements AutoCloseable {
                 },
                 () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
                 cluster.gatewayKey().publicKeyHex());
-        readModel.set(new ReadModel(agent));
+        readModel.set(new ReadModel(agent, account -> account));
         runner = new AgentRunner(new SleepingMillisIdleStrategy(1), Throwable::printStackTrace, null, agent);
         AgentRunner.startOnThread(runner);
     }

@@ -22,6 +22,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -128,8 +129,12 @@ class EvictedOrdersTest {
         final long sequence =
                 maker.delete("/api/v1/orders?all=true").json().path("sequence").asLong();
 
-        try (History history =
-                new History(SANDBOX.books().postgresUrl(), TestPostgres.USER, "", new InstrumentDirectory())) {
+        try (History history = new History(
+                SANDBOX.books().postgresUrl(),
+                TestPostgres.USER,
+                "",
+                new InstrumentDirectory(),
+                LongUnaryOperator.identity())) {
             final List<OrderRecord> after = new OrderFinder(evicting.readModel(), history, wait)
                     .afterMassCancel(87008, before, sequence, 0)
                     .join();
