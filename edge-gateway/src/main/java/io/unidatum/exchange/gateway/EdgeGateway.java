@@ -148,6 +148,11 @@ public final class EdgeGateway implements AutoCloseable {
         return webSocket.loop();
     }
 
+    /** Exposed for tests that stall the binary port's event loop. */
+    public Context binaryLoop() {
+        return binary.loop();
+    }
+
     /** Exposed for tests that make the view skip events. */
     public AccountFeed feed() {
         return views.feed();

@@ -107,6 +107,8 @@ final class BinarySession {
         this.queueBytes = settings.queueBytes;
         this.commands = Sockets.perSecond(settings.maxCommandsPerSecond);
         this.riskReserve = Sockets.perSecond(settings.maxCommandsPerSecond);
+        // This port never suspends reading, so there is nothing to resume.
+        channel.readToEnd(() -> {});
     }
 
     String address() {

@@ -140,6 +140,11 @@ public final class BinaryVerticle extends VerticleBase {
         return sessions;
     }
 
+    /** Returns this port's event loop, or null before deployment. */
+    public Context loop() {
+        return loop;
+    }
+
     Vertx vertx() {
         return vertx;
     }

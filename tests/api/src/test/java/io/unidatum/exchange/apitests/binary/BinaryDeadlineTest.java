@@ -2,6 +2,7 @@ package io.unidatum.exchange.apitests.binary;
 
 import static io.unidatum.exchange.apitests.fixtures.BinaryTrader.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.apitests.fixtures.BinaryTrader;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
@@ -15,14 +16,17 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
+import io.vertx.core.Context;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests commands that reach the binary port after their validUntil, before and after version 12 is enabled. */
+/** Tests commands that the binary port reads late: after their validUntil, or after their client has gone. */
 @Slow
 @Execution(ExecutionMode.CONCURRENT)
 class BinaryDeadlineTest {
@@ -30,15 +34,7 @@ class BinaryDeadlineTest {
 
     @Test
     void shouldExecuteLateCancelsAndSpareNewerOrdersOnceTheClusterCan() throws IOException {
-        try (InProcessExchange exchange = new ExchangeBuilder()
-                .encodingVersion(EncodingVersions.GROUPS)
-                .fundedAccounts(1)
-                .marketData(ctx -> {})
-                .gateway(ctx -> {
-                    Exchange.configure(ctx);
-                    ctx.binary.port = 0;
-                })
-                .launch()) {
+        try (InProcessExchange exchange = launch(EncodingVersions.GROUPS)) {
             new RestClient(exchange.gateway().restPort()).awaitReady();
             try (RawMaker maker = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS)) {
                 final long orderId = place(maker, "first").orderId();
@@ -63,6 +59,57 @@ class BinaryDeadlineTest {
                 maker.accept(RawMaker.command(c -> c.cancelOrder().clientOrderId("newer")));
             }
         }
+    }
+
+    @Test
+    void shouldExecuteTheCancelOfAClientThatHasGoneAlthoughAWriteFailsFirst() throws IOException {
+        try (InProcessExchange exchange = launch(EncodingVersions.DEADLINES)) {
+            final RestClient rest = new RestClient(exchange.gateway().restPort()).as(ACCOUNT);
+            rest.awaitReady();
+            final CompletableFuture<Void> resumed = new CompletableFuture<>();
+            try (RawMaker placer = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS);
+                    RawMaker gone = new RawMaker(exchange.gateway(), ACCOUNT, 0)) {
+                gone.events();
+                final long otherId = place(placer, "other").orderId();
+                final long orderId = place(placer, "waiting").orderId();
+                stall(exchange.gateway().binaryLoop(), resumed);
+
+                gone.send(RawMaker.command(c -> c.cancelOrder().orderId(orderId)))
+                        .reset();
+                // The loop writes the event of this cancel before it reads again.
+                assertThat(rest.delete("/api/v1/orders/" + otherId).status()).isEqualTo(200);
+                assertThat(openOrders(rest)).containsExactly("waiting");
+            } finally {
+                resumed.complete(null);
+            }
+
+            await().untilAsserted(() -> assertThat(openOrders(rest)).isEmpty());
+        }
+    }
+
+    private static InProcessExchange launch(final int encodingVersion) {
+        return new ExchangeBuilder()
+                .encodingVersion(encodingVersion)
+                .fundedAccounts(1)
+                .marketData(ctx -> {})
+                .gateway(ctx -> {
+                    Exchange.configure(ctx);
+                    ctx.binary.port = 0;
+                })
+                .launch();
+    }
+
+    private static void stall(final Context loop, final CompletableFuture<Void> resumed) {
+        final CompletableFuture<Void> stalled = new CompletableFuture<>();
+        loop.runOnContext(done -> {
+            stalled.complete(null);
+            resumed.join();
+        });
+        stalled.join();
+    }
+
+    private static List<String> openOrders(final RestClient rest) {
+        return rest.get("/api/v1/orders?status=open").json().findValuesAsText("client_order_id");
     }
 
     private static CommandOutcomeDecoder place(final RawMaker maker, final String clientOrderId) {

@@ -149,6 +149,10 @@ final class RawMaker implements AutoCloseable {
         return new UnsafeBuffer(message.buffer(), 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }
 
+    void reset() throws IOException {
+        client.reset();
+    }
+
     @Override
     public void close() throws IOException {
         client.close();
