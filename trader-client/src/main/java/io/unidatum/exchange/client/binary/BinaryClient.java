@@ -97,7 +97,8 @@ public final class BinaryClient implements AutoCloseable {
      * @param offset of the SBE message header.
      * @param length in bytes, at most {@link #MAX_COMMAND_LENGTH}.
      * @param timeoutNs capped at 25 s; the exchange does not execute the command after this timeout. The exception is a
-     *     cancel, mass cancel, empty quote or kill switch that was sent in time and is delayed on its way.
+     *     cancel, mass cancel, empty quote or kill switch that was sent in time and is delayed on its way. One that
+     *     could not be sent in time fails with {@link BinaryFailure#NO_EFFECT}, and the caller must submit a new one.
      * @param listener called exactly once if this returns true.
      * @return false if the window is full or the client is closed; nothing is sent and the listener is not called. A
      *     command that {@linkplain RiskReduction reduces risk} passes a full window, up to twice the gateway's window.

@@ -10,6 +10,8 @@ public enum BinaryFailure {
      * executed later, so look up its client order id to find out. Do not resubmit it: the exchange may have evicted the
      * request id and would then execute it twice. A cancel also ends in doubt, and at once, if a retry would pass a
      * later command: send a new one.
+     *
+     * <p>A cancel, mass cancel, empty quote or kill switch that is delayed on its way may still be executed later.
      */
     IN_DOUBT
 }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.QuoteResultsEncoder;
 import io.unidatum.exchange.sbe.session.AssetDefinitionEncoder;
 import io.unidatum.exchange.sbe.session.BalanceQueryDecoder;
@@ -40,6 +41,31 @@ class PendingRequestsTest extends ScriptedFixture {
             assertThat(submit(CommandEncoder::massCancel)).isTrue();
         }
         assertThat(submit(CommandEncoder::massCancel)).isFalse();
+    }
+
+    @Test
+    void shouldReportACancelThatCouldNotBeSentInTimeAndNeverSendIt() throws Exception {
+        launch(ctx);
+        final CommandEncoder cancel = new CommandEncoder().newRequestId();
+        cancel.massCancel();
+        client.submit(cancel, 1, heard);
+        heard.expect("NO_EFFECT NULL_VAL");
+
+        final Session session = first.logOn();
+        submit(CommandEncoder::newOrder);
+
+        session.expect(new NewOrderDecoder());
+    }
+
+    @Test
+    void shouldKeepTheValidUntilOfACommandThatItSendsAgain() throws Exception {
+        final Session broken = logOn(ctx);
+        submit(CommandEncoder::newOrder);
+        final long validUntil = broken.expect(new NewOrderDecoder()).header().validUntil();
+        broken.hangUp();
+
+        assertThat(second.logOn().expect(new NewOrderDecoder()).header().validUntil())
+                .isEqualTo(validUntil);
     }
 
     @Test
