@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 /** A test account's requests for deposits and withdrawals. Each is repeated until the exchange accepts it. */
 public final class FundsRequests {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String WITHDRAWALS = "/api/v1/account/withdrawals";
 
     private FundsRequests() {}
 
@@ -41,7 +42,15 @@ public final class FundsRequests {
                 .put("asset", asset)
                 .put("amount", BigDecimal.valueOf(amount, 8).toPlainString())
                 .put("address", address);
-        retryUntilAccepted(() -> exchange.trader(account).post("/api/v1/account/withdrawals", body, address));
+        final RetriedRequest request = new RetriedRequest(
+                () -> exchange.trader(account).post(WITHDRAWALS, body, address),
+                () -> exchange.trader(account).get(WITHDRAWALS),
+                list -> list.body().findValuesAsText("address").stream().anyMatch(address::equalsIgnoreCase),
+                System::nanoTime);
+        final List<String> problems = Await.problems("a withdrawal is accepted", TIMEOUT, request::advance);
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException(problems + ": " + request.lastResponse());
+        }
     }
 
     private static RestResponse retryUntilAccepted(final Supplier<RestResponse> query) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Random;
 
@@ -70,20 +69,22 @@ public final class TradeGenerator implements Runnable {
         place(taker, other, takerKey);
     }
 
-    /** Retries until the order is accepted. The idempotency key prevents duplicates. */
+    /** Retries until the order is accepted. The key is also its client order id, by which it can be looked up. */
     private static void place(final Trader trader, final ObjectNode order, final String key) {
-        Await.until("order " + key + " is taken", TIMEOUT, () -> {
-            final RestResponse response;
-            try {
-                response = trader.post("/api/v1/orders", order, key);
-            } catch (final UncheckedIOException ex) {
-                // The gateway is down; retry until it has restarted.
-                return false;
-            }
-            if (response.status() >= BAD_REQUEST && response.status() < SERVER_ERROR && response.status() != TOO_MANY) {
-                throw new IllegalStateException("order " + key + " was refused: " + response.body());
-            }
-            return response.status() < BAD_REQUEST;
-        });
+        order.put("client_order_id", key);
+        final RetriedRequest request = new RetriedRequest(
+                () -> send(trader, order, key),
+                () -> trader.get("/api/v1/orders?client_order_id=" + key),
+                list -> !list.body().path("orders").isEmpty(),
+                System::nanoTime);
+        Await.until("order " + key + " is taken", TIMEOUT, request::advance);
+    }
+
+    private static RestResponse send(final Trader trader, final ObjectNode order, final String key) {
+        final RestResponse response = trader.post("/api/v1/orders", order, key);
+        if (response.status() >= BAD_REQUEST && response.status() < SERVER_ERROR && response.status() != TOO_MANY) {
+            throw new IllegalStateException("order " + key + " was refused: " + response.body());
+        }
+        return response;
     }
 }
