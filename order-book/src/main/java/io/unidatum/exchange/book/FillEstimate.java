@@ -62,7 +62,7 @@ final class FillEstimate<T extends BookOrder> {
     }
 
     boolean canFill(final T taker, final PriceLadder<T> makers, final long worstPrice, final long maxSteps) {
-        if (!levelsHold(makers, worstPrice, taker.leaves, maxSteps)) {
+        if (!levelsHold(makers, worstPrice, taker.leaves, maxSteps, false)) {
             return false;
         }
         final long fillable = maxSteps == Long.MAX_VALUE
@@ -71,18 +71,30 @@ final class FillEstimate<T extends BookOrder> {
         return fillable == taker.leaves;
     }
 
-    /** Whether the first levels within a price hold a quantity. This settles most failures without reading an order. */
+    boolean offersUnguarded(final T taker, final PriceLadder<T> makers, final long worstPrice, final long maxLevels) {
+        return !makers.hasGuarded() && levelsHold(makers, worstPrice, taker.leaves, maxLevels, true);
+    }
+
+    /**
+     * Whether the first levels within a price hold a quantity. This settles most failures without reading an order.
+     *
+     * @param countsLevels whether a step is a level, instead of an order.
+     */
     private boolean levelsHold(
-            final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxOrders) {
+            final PriceLadder<T> makers,
+            final long worstPrice,
+            final long wanted,
+            final long maxSteps,
+            final boolean countsLevels) {
         if (makers.quantity() < wanted) {
             return false;
         }
         long left = wanted;
-        long orders = 0;
+        long steps = 0;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
             left -= makers.levelTotal();
-            orders += makers.levelOrders();
-            if (left <= 0 || orders >= maxOrders) {
+            steps += countsLevels ? 1 : makers.levelOrders();
+            if (left <= 0 || steps >= maxSteps) {
                 break;
             }
         }

@@ -107,6 +107,20 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
+     * Returns whether the opposite side has no guarded order, and its best levels hold an order's open quantity. If so,
+     * {@link #match} fills the order completely unless it meets one of the same owner. This reads only the totals of
+     * the levels, however many orders they have.
+     *
+     * @param taker the order to check, which must not be resting.
+     * @param worstPrice the price limit.
+     * @param maxLevels the most levels to add up; at least 1.
+     * @return false if the totals do not settle the question, or are too small.
+     */
+    public boolean offersUnguarded(final T taker, final long worstPrice, final long maxLevels) {
+        return estimate.offersUnguarded(taker, ladder(taker.side().opposite()), worstPrice, maxLevels);
+    }
+
+    /**
      * Ends an auction by matching bids at or above a price with asks at or below it, all at that price, until one side
      * is exhausted. Orders trade in price-time priority with their full open quantity. An iceberg whose visible
      * quantity is used up is refilled at the back of its level, as in {@link #match}. Self-trade prevention does not

@@ -28,7 +28,8 @@ public final class ProtocolLimits {
 
     /**
      * Maximum number of resting orders that a fill-or-kill order or a market buy by amount looks at before it trades,
-     * from encoding version 12 on. The search may end without a trade, so nothing else would bound its cost.
+     * from encoding version 12 on. The search may end without a trade, so nothing else would bound its cost. A
+     * fill-or-kill order that needs more orders may be decided by the totals of as many price levels.
      */
     public static final int MAX_ORDERS_SEARCHED = 4_096;
 

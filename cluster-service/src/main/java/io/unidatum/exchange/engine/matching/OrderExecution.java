@@ -29,6 +29,7 @@ public final class OrderExecution implements MarketResumption {
     private final MakerProtections protections;
     private final AuctionEntrants entrants;
     private final OverdueRemoval overdueRemoval;
+    private final FillOrKill fillOrKill;
     private MarketStatus market;
     /** The lots that self-trade prevention last removed from the order being executed. */
     private long decrementedLots;
@@ -46,6 +47,7 @@ public final class OrderExecution implements MarketResumption {
         stopLosses = new StopLosses(state, events, exits);
         entrants = new AuctionEntrants(state, this);
         overdueRemoval = new OverdueRemoval(state, this);
+        fillOrKill = new FillOrKill(state, overdueRemoval);
         cascade = new TriggerCascade(state, events, specialEvents, this, exits);
     }
 
@@ -295,7 +297,7 @@ public final class OrderExecution implements MarketResumption {
             cancel(order, CancelReason.POST_ONLY, outcome);
             return false;
         }
-        if (order.timeInForce() == TimeInForce.FOK && !isFillable(order)) {
+        if (order.timeInForce() == TimeInForce.FOK && !fillOrKill.fills(order)) {
             cancel(order, CancelReason.FILL_OR_KILL, outcome);
             return false;
         }
@@ -322,12 +324,6 @@ public final class OrderExecution implements MarketResumption {
             reduced(order, CancelReason.REDUCE_ONLY, excess, 0);
         }
         return true;
-    }
-
-    private boolean isFillable(final EngineOrder order) {
-        final long worstTicks =
-                order.instrument.isRestricted ? PriceCollar.worstTicks(order, state.commandNumber) : order.price();
-        return order.instrument.book.canFill(order, worstTicks, state.maxOrdersSearched());
     }
 
     private void cancelSelfTrade(final EngineOrder order, final Outcome outcome) {

@@ -37,13 +37,18 @@ public final class OverdueRemoval {
 
     /** Removes the overdue orders that an order which is about to be matched could reach. */
     void clearWayOf(final EngineOrder taker) {
+        // A fill-or-kill order may walk the book without trading, so FillOrKill decides whether it gets any further.
+        clearWayOf(taker, taker.timeInForce() == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE);
+    }
+
+    /** As {@link #clearWayOf(EngineOrder)}, but stops after the given number of valid orders. */
+    void clearWayOf(final EngineOrder taker, final long maxOrders) {
         final Instrument instrument = taker.instrument;
         if (!isMatching(instrument)) {
             return;
         }
         final long limit = instrument.price(taker.price());
-        // A fill-or-kill order may walk the book without trading, and is killed if it needs more orders than these.
-        long steps = taker.timeInForce() == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE;
+        long steps = maxOrders;
         long missing = taker.leaves();
         EngineOrder maker = first(instrument, taker.side().opposite(), limit);
         for (; maker != null && missing > 0 && steps > 0; maker = next(maker, limit)) {

@@ -39,6 +39,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
     private final long wantedLots;
     private long offeredLots;
     private int orders;
+    private boolean hasOwn;
     private long filledLots;
     private BigInteger notional = BigInteger.ZERO;
 
@@ -74,7 +75,9 @@ final class PreviewBook implements MatchListener<BookOrder> {
         final long maxSteps = view.encodingVersion() >= EncodingVersions.DEADLINES
                 ? ProtocolLimits.MAX_ORDERS_SEARCHED
                 : Long.MAX_VALUE;
-        if (isWhole && !book.canFill(taker, worstTicks, maxSteps)) {
+        if (isWhole
+                && !book.canFill(taker, worstTicks, maxSteps)
+                && (hasOwn || !book.offersUnguarded(taker, worstTicks, maxSteps))) {
             return PreviewFill.none(lots * instrument.lotSize(), true);
         }
         final Placement placement = book.match(taker, worstTicks);
@@ -168,6 +171,7 @@ final class PreviewBook implements MatchListener<BookOrder> {
         holders.put(maker, resting.account());
         maker.guarded(resting.reduceOnly());
         book.rest(maker);
+        hasOwn |= isOwn;
         offeredLots += isOwn || resting.reduceOnly() ? 0 : displayed;
         return offeredLots < wantedLots && ++orders < MAX_ORDERS;
     }

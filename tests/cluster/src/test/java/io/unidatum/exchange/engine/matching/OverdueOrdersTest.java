@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a market trades around the orders that a clean-up has not removed yet, and that those never trade. */
 class OverdueOrdersTest {
@@ -120,11 +122,8 @@ class OverdueOrdersTest {
 
     @Test
     void shouldSearchNoFurtherForAFillOrKillOrderThanItMayTrade() {
-        for (int i = 0; i < ProtocolLimits.MAX_ORDERS_SEARCHED; i++) {
-            market.sell("1", "100");
-        }
-        place(HOARDER, expiring(SELL, "101"));
-        market.sell("1000", "101");
+        placeExpiringOfferBeyondTheSearch();
+        place(TAKER, limit(SELL, "1", "101"));
         fallBehind();
 
         final Response response =
@@ -132,6 +131,19 @@ class OverdueOrdersTest {
 
         assertThat(events("traded", "cancelled"))
                 .containsExactly("cancelled " + response.orderId() + " 5000 FILL_OR_KILL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5096, 5096", "5097, 0"})
+    void shouldNotCountAnExpiredOrderBeyondTheSearchTowardsFillOrKill(final String quantity, final String filled) {
+        final long order = placeExpiringOfferBeyondTheSearch();
+        fallBehind();
+
+        final Response response =
+                exchange.trade(TAKER, limit(BUY, quantity, "101").in(TimeInForce.FOK));
+
+        assertThat(response.filledQuantity()).isEqualTo(d(filled));
+        assertThat(events("cancelled")).startsWith(expired(order));
     }
 
     @Test
@@ -316,6 +328,16 @@ class OverdueOrdersTest {
         }
         market.timer(10);
         market.take();
+    }
+
+    /** Returns an offer of 1 that has 4,096 valid ones of 1 ahead of it, and one of 1,000 behind it. */
+    private long placeExpiringOfferBeyondTheSearch() {
+        for (int i = 0; i < ProtocolLimits.MAX_ORDERS_SEARCHED; i++) {
+            market.sell("1", "100");
+        }
+        final long order = place(HOARDER, expiring(SELL, "101"));
+        market.sell("1000", "101");
+        return order;
     }
 
     /** Returns an offer at 100 of the account whose timer is due last. That account also offers at 105. */

@@ -3,8 +3,10 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Computes an order's fillable quantity by matching it against copies of the resting orders. */
 final class ModelFillable {
@@ -26,7 +28,36 @@ final class ModelFillable {
         this.exchange = exchange;
     }
 
-    long of(final ModelOrder taker) {
+    boolean fills(final ModelOrder taker) {
+        if (of(taker) >= taker.leaves) {
+            return true;
+        }
+        if (exchange.state.encodingVersion < 12 || !totalsSuffice(taker)) {
+            return false;
+        }
+        exchange.overdue.clearWayOf(taker, Long.MAX_VALUE);
+        return totalsSuffice(taker);
+    }
+
+    /** Whether the first 4,096 prices offer enough, and no order may be cut or prevent a trade. */
+    private boolean totalsSuffice(final ModelOrder taker) {
+        final Set<Long> prices = new HashSet<>();
+        boolean isReached = true;
+        long missing = taker.leaves;
+        for (final ModelOrder maker : exchange.state.book(taker.instrument, ModelState.opposite(taker.side))) {
+            final boolean crosses = ModelState.isWithin(taker.side, maker.price, taker.price);
+            if (maker.reduceOnly || crosses && maker.isOfFirmOf(taker)) {
+                return false;
+            }
+            prices.add(maker.price);
+            isReached &=
+                    crosses && prices.size() <= 4_096 && !exchange.collars.isOutside(taker.instrument, maker.price);
+            missing -= isReached ? Math.min(missing, maker.leaves) : 0;
+        }
+        return missing == 0;
+    }
+
+    private long of(final ModelOrder taker) {
         final List<Copy> makers = new ArrayList<>();
         exchange.state
                 .book(taker.instrument, ModelState.opposite(taker.side))

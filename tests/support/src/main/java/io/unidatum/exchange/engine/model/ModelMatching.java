@@ -52,7 +52,7 @@ final class ModelMatching {
     }
 
     private void match(final ModelOrder taker, final ModelPrices prices) {
-        if (taker.timeInForce == TimeInForce.FOK && fillable.of(taker) < taker.leaves) {
+        if (taker.timeInForce == TimeInForce.FOK && !fillable.fills(taker)) {
             cancel(taker, CancelReason.FILL_OR_KILL);
             return;
         }

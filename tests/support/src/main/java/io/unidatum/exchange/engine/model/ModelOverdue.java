@@ -56,8 +56,12 @@ final class ModelOverdue {
     }
 
     void clearWayOf(final ModelOrder taker) {
+        clearWayOf(taker, taker.timeInForce == TimeInForce.FOK ? 4_096 : Long.MAX_VALUE);
+    }
+
+    void clearWayOf(final ModelOrder taker, final long maxOrders) {
         final List<ModelOrder> met = new ArrayList<>();
-        long steps = taker.timeInForce == TimeInForce.FOK ? 4_096 : Long.MAX_VALUE;
+        long steps = maxOrders;
         long missing = taker.leaves;
         for (final ModelOrder maker : makers(taker.instrument, taker.side, taker.price)) {
             if (missing <= 0 || steps == 0) {

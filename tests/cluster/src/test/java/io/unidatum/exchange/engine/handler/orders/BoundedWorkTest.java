@@ -30,14 +30,21 @@ class BoundedWorkTest {
     private final EngineFixture exchange = market.exchange;
 
     @ParameterizedTest
-    @CsvSource({"11, 40.97, 40.97", "12, 40.97, 0", "12, 40.96, 40.96"})
-    void shouldKillAFillOrKillOrderThatNeedsTooManyTrades(
-            final int version, final String quantity, final String filled) {
+    @CsvSource({
+        "11, 100, 40.97, 40.97",
+        "12, 100, 40.97, 0",
+        "12, 100, 40.96, 40.96",
+        "12, 101, 41, 41",
+        "12, 101, 41.01, 0"
+    })
+    void shouldKillAFillOrKillOrderThatNeedsManyTradesOnlyIfItCouldMeetItsOwnFirm(
+            final int version, final String ownPrice, final String quantity, final String filled) {
         enable(version);
         for (int i = 0; i < 41; i++) {
             accept(market.order(
-                    MAKER, Side.SELL, OrderType.LIMIT, TimeInForce.GTC, "1", "100", o -> o.displayQuantity(d("0.01"))));
+                    MAKER, Side.SELL, OrderType.LIMIT, TimeInForce.GTC, "1", "99", o -> o.displayQuantity(d("0.01"))));
         }
+        accept(exchange.limit(TAKER, Side.SELL, "1", ownPrice));
 
         final Response outcome = exchange.order(TAKER, Side.BUY, OrderType.LIMIT, TimeInForce.FOK, quantity, "100", "");
 
