@@ -27,8 +27,11 @@ public final class Opening {
     private static final int BUFFER_LENGTH = 512;
     private static final int NO_ACCOUNT = -1;
 
+    /** A seed is a position in one sequence. Near a flow's seed, the flow would reuse ids that are still remembered. */
+    private static final long REQUEST_ID_SEED = Long.MIN_VALUE;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private final CommandEncoders encoders = new CommandEncoders(-1);
+    private final CommandEncoders encoders = new CommandEncoders(REQUEST_ID_SEED);
     private final Sink sink;
     private long now = START_NS;
 
