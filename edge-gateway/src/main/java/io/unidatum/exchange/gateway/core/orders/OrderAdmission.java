@@ -22,6 +22,7 @@ public final class OrderAdmission {
     private final CommandLimits commandLimits;
     private final RecentRequests recent;
     private final OrderBacklog backlog;
+    private final OverloadAllowance allowance;
     private final Window window;
 
     public OrderAdmission(
@@ -36,6 +37,7 @@ public final class OrderAdmission {
         this.commandLimits = new CommandLimits(keys::firmOf, clock);
         this.recent = new RecentRequests(clock);
         this.backlog = backlog;
+        this.allowance = new OverloadAllowance(backlog.limit() / 4, keys::firmOf, clock);
         this.window = window;
     }
 
@@ -98,6 +100,9 @@ public final class OrderAdmission {
         if (access == Access.TRADE && isExcess(origin, orders, fingerprint)) {
             throw OVERLOAD;
         }
+        if (access == Access.TRADE && !origin.isFromSession() && !origin.isCounted()) {
+            chargeAllowance(origin.account());
+        }
         try {
             rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
             if (access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(origin.account())) {
@@ -128,7 +133,13 @@ public final class OrderAdmission {
     }
 
     private boolean isOverloaded(final long account, final int orders) {
-        return backlog.refuses() || window.refuses(account, orders);
+        return (backlog.refuses() && !allowance.hasRoom(account)) || window.refuses(account, orders);
+    }
+
+    private void chargeAllowance(final long account) {
+        if (backlog.isFull()) {
+            allowance.charge(account);
+        }
     }
 
     /**
@@ -137,7 +148,11 @@ public final class OrderAdmission {
      */
     boolean tryCount(final Caller caller) {
         permit(caller, Access.TRADE);
-        return !isOverloaded(caller.account(), 1) && rateLimit.tryAdmit(caller.account(), 1);
+        if (isOverloaded(caller.account(), 1)) {
+            return false;
+        }
+        chargeAllowance(caller.account());
+        return rateLimit.tryAdmit(caller.account(), 1);
     }
 
     boolean hasAdmitted(final RequestId requestId) {
@@ -150,6 +165,7 @@ public final class OrderAdmission {
         if (isOverloaded(caller.account(), 1)) {
             throw OVERLOAD;
         }
+        chargeAllowance(caller.account());
         testLimit.admit(caller.account(), 1);
     }
 

@@ -55,6 +55,10 @@ public final class OrderBacklog {
         this.drainDeadlineNs = firstExcessNs;
     }
 
+    int limit() {
+        return limit;
+    }
+
     /** Registers the calling thread as an event loop that receives orders. {@code loop} queues a task on it. */
     public void watchLoop(final Executor loop) {
         loopDelay.set(new LoopDelay(loop, clock.nanoTime()));

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class OrderAdmissionTest {
@@ -70,8 +71,42 @@ class OrderAdmissionTest {
         assertThat(order(CommandOrigin.ofSession(CALLER, id("second"), 0))).isEqualTo(OVERLOADED);
     }
 
+    @Test
+    void shouldAdmitOtherFirmsOrdersWhileOneFirmOverloadsTheGateway() {
+        final OrderBacklog larger = new OrderBacklog(32, () -> nowNs);
+        final OrderAdmission shared =
+                new OrderAdmission(new ApiKeyDirectory(), rateLimit, larger, (account, orders) -> false, () -> nowNs);
+        overload(larger);
+
+        assertThat(admittedOf100(shared, 2_001)).isEqualTo(4);
+        assertThat(admittedOf100(shared, 2_002)).isEqualTo(2);
+        assertThat(admittedOf100(shared, 2_003)).isEqualTo(1);
+
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        assertThat(admittedOf100(shared, 2_003)).isEqualTo(4);
+    }
+
+    /** Checks each order early too, as the REST server does. */
+    private static int admittedOf100(final OrderAdmission admission, final long account) {
+        int admitted = 0;
+        for (int i = 0; i < 100; i++) {
+            final CommandOrigin origin = new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0);
+            if (!admission.isExcess(origin)) {
+                admission.admit(origin, Access.TRADE, 1, origin.requestId().fingerprint());
+                admitted++;
+            }
+        }
+        return admitted;
+    }
+
     private void overload() {
-        backlog.onRequest();
+        overload(backlog);
+    }
+
+    private void overload(final OrderBacklog backlog) {
+        for (int i = 0; i < backlog.limit(); i++) {
+            backlog.onRequest();
+        }
         for (int i = 0; i <= OrderBacklog.WARM_UP_RESPONSES; i++) {
             backlog.onRequest();
             nowNs += OrderBacklog.PATIENCE_NS / OrderBacklog.WARM_UP_RESPONSES;

@@ -1,0 +1,47 @@
+package io.unidatum.exchange.gateway.core.orders;
+
+import io.unidatum.exchange.gateway.core.share.Reserve;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The few order requests a second that a gateway admits although its {@link OrderBacklog} is full. They are shared out
+ * as a {@link Reserve}, so a firm that floods the gateway cannot get the others' occasional orders refused. Thread safe.
+ */
+final class OverloadAllowance {
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final int requestsPerSecond;
+    private final LongUnaryOperator firmOf;
+    private final NanoClock clock;
+    private Reserve reserve;
+    private long periodStartNs;
+
+    OverloadAllowance(final int requestsPerSecond, final LongUnaryOperator firmOf, final NanoClock clock) {
+        this.requestsPerSecond = requestsPerSecond;
+        this.firmOf = firmOf;
+        this.clock = clock;
+        this.reserve = new Reserve(requestsPerSecond, firmOf);
+        this.periodStartNs = clock.nanoTime();
+    }
+
+    /** Takes nothing, because a request is checked at several stages before it is admitted. */
+    boolean hasRoom(final long account) {
+        return current().hasRoom(account, 1);
+    }
+
+    /** Charges an admitted request to its firm, if that has a share left. */
+    void charge(final long account) {
+        current().tryTake(account, 1);
+    }
+
+    private synchronized Reserve current() {
+        final long nowNs = clock.nanoTime();
+        if (nowNs - periodStartNs >= PERIOD_NS) {
+            reserve = new Reserve(requestsPerSecond, firmOf);
+            periodStartNs = nowNs;
+        }
+        return reserve;
+    }
+}
