@@ -7,7 +7,8 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * The few order requests a second that a gateway admits although its {@link OrderBacklog} is full. They are shared out
- * as a {@link Reserve}, so a firm that floods the gateway cannot get the others' occasional orders refused. Thread safe.
+ * as a {@link Reserve}, so a firm that floods the gateway cannot get the others' occasional orders refused.
+ * Thread safe.
  */
 final class OverloadAllowance {
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
