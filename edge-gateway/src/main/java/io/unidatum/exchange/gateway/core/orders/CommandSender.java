@@ -102,9 +102,7 @@ public final class CommandSender {
 
     /** Returns how much longer than the deduplication window the cluster remembers a request. */
     long extraMemoryMs(final CommandOrigin origin) {
-        return minNotional.encodingVersion() >= EncodingVersions.DEADLINES
-                ? origin.time().windowMs()
-                : 0;
+        return supportsDeadlines() ? origin.time().windowMs() : 0;
     }
 
     /** Lets a pre-encoded cancel take effect although it is late, if the cluster is too old to do so by itself. */
