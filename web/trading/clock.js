@@ -1,4 +1,4 @@
-// The exchange's time, on a device whose clock may be wrong, be stepped, or stand still while it sleeps.
+// Estimates the exchange's time, because the local clock may be wrong, stepped, or stopped during sleep.
 
 import { request } from './request.js';
 

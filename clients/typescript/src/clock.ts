@@ -1,4 +1,4 @@
-// The exchange's time, on a computer whose clock may be wrong, be stepped, or stand still while it sleeps.
+// Estimates the exchange's time, because the local clock may be wrong, stepped, or stopped during sleep.
 
 export const TIME_PATH = "/api/v1/time";
 /** The exchange executes an order for this long after its timestamp. */

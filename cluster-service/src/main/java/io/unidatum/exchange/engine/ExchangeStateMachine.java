@@ -560,7 +560,7 @@ public final class ExchangeStateMachine {
         return advance(timestampNs, state.time);
     }
 
-    /** As {@link #advance(long)}, but leaves those customers' timers to a slice that were due at the given time. */
+    /** As {@link #advance(long)}, but leaves a backlog of timers that were due at the given time to the slices. */
     private long advance(final long timestampNs, final long backlogUntil) {
         final long now = Math.max(state.time, timestampNs);
         state.time = now;

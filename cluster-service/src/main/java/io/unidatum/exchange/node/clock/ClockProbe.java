@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The message with which members ask for each other's clocks and answer. It travels on Aeron's consensus channel, so
- * whoever can vote can also be measured. Its header names Aeron's schema and a template that Aeron does not use, which
+ * it reaches every member that can vote. Its header names Aeron's schema and a template that Aeron does not use, which
  * older builds ignore. Fields may only be appended. Not thread safe.
  */
 final class ClockProbe {

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.node.clock;
 
-/** What a member knows about its own system clock. The names appear in its health and metrics. */
+/** A member's assessment of its own system clock. The names appear in its health and metrics. */
 public enum ClockVerdict {
     /** The clocks of a majority, which includes this member, agree. */
     CONFIRMED(true),

@@ -62,7 +62,7 @@ public final class ClusterTime implements ClusterClock {
         return lastReadingNs + (time - lastTimestampNs);
     }
 
-    /** What {@link #timeNanos()} was at the last call of {@link #time()}, which each duty cycle makes. */
+    /** Returns the value of {@link #timeNanos()} at the last call of {@link #time()}, which each duty cycle makes. */
     public long lastReadingNs() {
         return lastReadingNs;
     }

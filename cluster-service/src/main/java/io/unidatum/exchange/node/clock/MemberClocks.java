@@ -100,7 +100,7 @@ final class MemberClocks {
             // Any majority then includes a member of a build that reports no clock, and that one can lead instead.
             return distanceNs <= TOLERANCE_NS ? ClockVerdict.PLAUSIBLE : ClockVerdict.UNKNOWN;
         }
-        // Somebody has to lead. The margin keeps errors of measurement from making each member defer to the other.
+        // One member must lead. The margin keeps measurement errors from making each member defer to the other.
         return isAnyWithin(distanceNs - MAX_ROUND_TRIP_NS, exchangeOffsetNs, nowNs)
                 ? ClockVerdict.WRONG
                 : ClockVerdict.PLAUSIBLE;

@@ -52,7 +52,7 @@ public final class Operations {
     }
 
     /**
-     * Whether an operation is accepted with a stale signature. Whoever has captured a request can send it again, so a
+     * Whether an operation is accepted with a stale signature. A captured request can be replayed, so a
      * mass cancel qualifies only if the cluster then spares newer orders.
      */
     public boolean mayBeLate(final Operation operation) {

@@ -159,7 +159,7 @@ final class FixConnection {
         port.onClosed(this, socket);
     }
 
-    /** What a connection does with each event. By default it ignores them. */
+    /** Handles a connection's events in one state. By default, a disconnect ends it and the others are ignored. */
     private sealed interface State {
         default void onInput() {}
 

@@ -71,7 +71,7 @@ final class SessionOwnership {
     private final DataSource pool;
     private final int maxSessionsPerFirm;
 
-    /** Where a session has come from. */
+    /** Tells a resumed session from a newly created one. */
     enum Origin {
         RESUMED,
         CREATED,
