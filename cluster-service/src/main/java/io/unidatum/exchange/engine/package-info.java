@@ -21,10 +21,6 @@
  * types that a host needs to call it: {@code SenderCheck}, {@code JournalRetention}, {@code KeyedSnapshotSink},
  * {@code SnapshotKey}, and the supertypes of the classes here. {@code DependencyDirectionTest} checks that.
  *
- * <p>The classes of this package must keep their names, because the benchmarks also run on the jars of earlier builds.
- * That is why {@code JournalSink}, {@code SnapshotSink} and {@code PrincipalKey} are here, and the layers below use
- * their supertypes.
- *
  * <p>The engine may use the JDK, Agrona, the generated codecs, {@code protocol} and {@code book}. It must not use
  * Aeron, clocks, files or logging.
  */

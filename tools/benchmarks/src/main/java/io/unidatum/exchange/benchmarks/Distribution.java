@@ -23,13 +23,6 @@ public record Distribution(Path launcher) {
         return new Distribution(Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"));
     }
 
-    /** Locates or compiles the build that {@code FROM} names. Returns null if it names none. */
-    public static Distribution earlier(final Settings settings, final Cleanup cleanup)
-            throws IOException, InterruptedException {
-        final String from = settings.word("FROM", "none");
-        return from.equals("none") ? null : earlier(from, cleanup);
-    }
-
     /** Locates the build in a distribution's folder, or compiles that of a commit. */
     public static Distribution earlier(final String from, final Cleanup cleanup)
             throws IOException, InterruptedException {

@@ -36,7 +36,7 @@ public final class LaunchedProcess implements AutoCloseable {
         environment.putAll(settings);
         if (home != null) {
             // Java treats the first non-option argument as the main class, so ours overrides the launcher's.
-            environment.put("CLASSPATH", settings.getOrDefault("CLASSPATH", System.getProperty("java.class.path")));
+            environment.put("CLASSPATH", System.getProperty("java.class.path"));
             environment.merge("EXCHANGE_JAVA_OPTS", program.getName(), (given, ours) -> given + " " + ours);
         }
         process = builder.redirectErrorStream(true)

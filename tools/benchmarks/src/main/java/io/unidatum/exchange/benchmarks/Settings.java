@@ -26,6 +26,13 @@ public final class Settings {
         return new Settings(merged);
     }
 
+    /** Returns these settings with one added or replaced. */
+    public Settings with(final String name, final String value) {
+        final Map<String, String> changed = new HashMap<>(values);
+        changed.put(name, value);
+        return new Settings(changed);
+    }
+
     /** Returns the settings as the environment of another process. */
     public Map<String, String> asMap() {
         return values;

@@ -4,22 +4,22 @@ import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.book.BookProgram;
 import io.unidatum.exchange.benchmarks.book.FlowsProgram;
 import io.unidatum.exchange.benchmarks.chains.ChainsProgram;
-import io.unidatum.exchange.benchmarks.cluster.ClusterBuildsProgram;
 import io.unidatum.exchange.benchmarks.cluster.ClusterProgram;
+import io.unidatum.exchange.benchmarks.cluster.DurableClusterBenchmark;
 import io.unidatum.exchange.benchmarks.cluster.SnapshotProgram;
 import io.unidatum.exchange.benchmarks.cost.CostProgram;
 import io.unidatum.exchange.benchmarks.curve.CurveProgram;
-import io.unidatum.exchange.benchmarks.engine.EngineProgram;
+import io.unidatum.exchange.benchmarks.engine.EngineBenchmark;
 import io.unidatum.exchange.benchmarks.engine.PausesProgram;
-import io.unidatum.exchange.benchmarks.ledger.LedgerProgram;
+import io.unidatum.exchange.benchmarks.ledger.LedgerBenchmark;
 import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.page.PageProgram;
-import io.unidatum.exchange.benchmarks.path.BuildsProgram;
+import io.unidatum.exchange.benchmarks.path.DurablePathBenchmark;
 import io.unidatum.exchange.benchmarks.path.FeedProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
-import io.unidatum.exchange.benchmarks.settlement.SettlementProgram;
+import io.unidatum.exchange.benchmarks.settlement.SettlementBenchmark;
 import io.unidatum.exchange.benchmarks.view.ViewProgram;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
@@ -74,9 +74,9 @@ public final class Benchmarks implements TaskCatalogue {
                         WARMUPS      warm-up turns before them; default: 3
                         COMMANDS     commands per turn; default: 2000000
                         ROUNDS       JVMs per build; default: 1
-                        FROM         a commit from 0.3.0 on, or a distribution's folder: that build and this one
-                                     alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3,
-                                     COMMANDS=400000 and PART=small,promise,state,peer
+                        FROM         a commit from 0.4.0 on, or a distribution's folder: that build and this one
+                                     alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3
+                                     and COMMANDS=400000, except in sustained
                         ENCODING     the highest encoding version to switch on; default: each build's newest
                         IDS          number: the gateway numbers the commands; client: the request store remembers each
                                      as well, as it always does before encoding version 11; default: number
@@ -89,8 +89,8 @@ public final class Benchmarks implements TaskCatalogue {
                         GC           Parallel, Serial, G1 or Z; default: as a node
                         JVM_PROFILE, NODE_HEAP_MB, EXCHANGE_JAVA_OPTS: as for a node; the default profile is server
                         """,
-                        EngineProgram.class,
-                        // These options apply to the generator and the peer. Each build's launcher supplies its own.
+                        EngineBenchmark.class,
+                        // These options apply to the peer. Each build's launcher supplies its own.
                         "-Xms1g -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages"),
                 forked(
                         "cost",
@@ -139,7 +139,7 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER        folder for the nodes' data; default: a temporary one
                         SATURATED     commands per second of which half offers half; default: the better of batch20 and
                                       batch64 in the same turn, which with FROM is the earlier build's
-                        FROM          a commit from 0.3.0 on, or a distribution's folder: instead of the echo, that
+                        FROM          a commit from 0.4.0 on, or a distribution's folder: instead of the echo, that
                                       build and this one take turns; none: this build alone. The defaults are then
                                       FILE_SYNC_LEVEL=1, MEMBERS=3, TURNS=3, WARMUP_S=24, DURATION_S=2 and
                                       PART=batch20,batch64,window,half,single
@@ -147,7 +147,7 @@ public final class Benchmarks implements TaskCatalogue {
                         ENCODING, IDS, VALID_MS: as for the benchmark engine; the default validity is 1000
                         IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange
                         """,
-                        isComparison ? ClusterBuildsProgram.class : ClusterProgram.class,
+                        isComparison ? DurableClusterBenchmark.class : ClusterProgram.class,
                         "-Xms256m -Xmx256m -XX:+UseSerialGC -XX:MaxDirectMemorySize=2g"),
                 forked(
                         "snapshot",
@@ -187,7 +187,7 @@ public final class Benchmarks implements TaskCatalogue {
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         """,
-                        isComparison ? BuildsProgram.class : PathProgram.class,
+                        isComparison ? DurablePathBenchmark.class : PathProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "feed",
@@ -241,16 +241,15 @@ public final class Benchmarks implements TaskCatalogue {
                         DURATION_S           seconds for each flow, load and build; default: 12
                         TURNS                turns into which these seconds are divided; default: 3
                         COMMANDS_PER_SECOND  commands generated in advance for each saturated second; default: 100000
-                        FROM                 a commit from 0.3.0 on, or a distribution's folder: that build and
+                        FROM                 a commit from 0.4.0 on, or a distribution's folder: that build and
                                              this one take turns; default: none
-                        SETTLEMENT           no: batches are paced as if no trade were settled; default: yes
                         BATCH_ROWS           rows at which a batch takes no more commands; default: as the adapter
                         ENCODING             the highest encoding version to switch on; default: each build's newest
                         SEED                 seed of the generated flows; default: 1
                         FOLDER               the servers' data, on the disk to measure; default: a temporary folder
                         JVM_PROFILE, EXCHANGE_JAVA_OPTS: as for the adapter; the default profile is server
                         """,
-                        LedgerProgram.class,
+                        LedgerBenchmark.class,
                         // Each build's launcher supplies the options of its adapter.
                         "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
@@ -284,7 +283,7 @@ public final class Benchmarks implements TaskCatalogue {
                                    all; default: all
                         DURATION_S seconds to measure pooled and slow for; default: 60
                         TURNS      turns into which these seconds are divided; default: 1
-                        FROM       a commit from 0.3.0 on, or a distribution's folder: that build and this one
+                        FROM       a commit from 0.4.0 on, or a distribution's folder: that build and this one
                                    take turns; default: none
                         WALLETS    pooled custody wallets; default: 8, as CUSTODY_WALLETS
                         WARMUP     seconds of warm-up before the first turn; default: 20
@@ -297,7 +296,7 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER     PostgreSQL's data, on the disk to measure; default: a temporary folder
                         JVM_PROFILE, EXCHANGE_JAVA_OPTS: as for the adapter; the default profile is server
                         """,
-                        SettlementProgram.class,
+                        SettlementBenchmark.class,
                         "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "chains",
@@ -326,7 +325,7 @@ public final class Benchmarks implements TaskCatalogue {
                         "page",
                         "The main benchmarks in turn; writes their page of the manual, sizing and the README's figures",
                         """
-                        FROM    an earlier build to compare with: a commit or a distribution's folder; default: none
+                        FROM    a commit from 0.4.0 on, or a distribution's folder, to compare with; default: none
                         RUN     folder for each step's output; steps that are complete there are not measured again;
                                 default: target/benchmarks/COMMIT
                         FOLDER  folder for all data, on the disk to measure; default: a temporary one

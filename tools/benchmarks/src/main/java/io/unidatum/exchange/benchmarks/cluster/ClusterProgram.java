@@ -26,9 +26,7 @@ public final class ClusterProgram {
     private ClusterProgram(final Settings settings) throws IOException {
         this.settings = settings;
         parts = settings.parts(List.of(ClusterPart.values()));
-        try (Cleanup cleanup = new Cleanup()) {
-            cycle = new OrderCycle(Turn.generate(settings, cleanup));
-        }
+        cycle = Turn.cycle(settings);
         System.out.println(Turn.traffic(settings));
     }
 

@@ -4,7 +4,6 @@ import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.benchmarks.engine.OrderCycle;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +22,7 @@ public final class EchoRoundTrip {
                 new Settings(values).withDefaults(Map.of("COMMANDS", "20000", "WARMUP_S", "24", "DURATION_S", "10"));
         final Sample sample = new Sample();
         try (Cleanup cleanup = new Cleanup()) {
-            new Turn(settings, new OrderCycle(Turn.generate(settings, cleanup)))
+            new Turn(settings, Turn.cycle(settings))
                     .run(
                             BenchmarkNode.ECHO,
                             MEMBERS,

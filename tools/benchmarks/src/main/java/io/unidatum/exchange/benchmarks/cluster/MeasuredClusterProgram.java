@@ -1,7 +1,6 @@
 package io.unidatum.exchange.benchmarks.cluster;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
-import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figure;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Sample;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 
-/** Runs one turn with the client and the nodes of one build, in a JVM that {@link ClusterBuildsProgram} starts. */
+/** Runs one turn for {@link DurableClusterBenchmark}. Later builds start it by this name. */
 public final class MeasuredClusterProgram {
     /** The setting for the file with the flow. */
     static final String CYCLE = "BENCH_CYCLE";
@@ -30,15 +29,12 @@ public final class MeasuredClusterProgram {
         final MeasuredClusterProgram program = new MeasuredClusterProgram();
         System.out.println(Turn.traffic(settings));
         try (Cleanup cleanup = new Cleanup()) {
-            // The nodes run nothing but their own build, with its class cache.
-            final Map<String, String> classPath =
-                    Map.of("CLASSPATH", Distribution.own().classPath());
             new Turn(settings, new OrderCycle(Path.of(settings.word(CYCLE, ""))))
                     .run(
                             BenchmarkNode.EXCHANGE,
                             settings.count("MEMBERS", 3, 1),
                             cleanup.folder(settings, "bench-cluster"),
-                            classPath,
+                            Map.of(),
                             program::onResult);
         }
         if (program.best != null) {

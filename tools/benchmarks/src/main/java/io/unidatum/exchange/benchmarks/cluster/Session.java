@@ -51,10 +51,7 @@ final class Session implements AutoCloseable {
         }
         // The gateway connects last, so that it can open its sender at once.
         final ClusterClientContext ctx = context(cluster, driver, gatewayKey);
-        if (traffic.hasGroups()) {
-            // The client of a build without groups lacks this field.
-            ctx.numbersCommands = true;
-        }
+        ctx.numbersCommands = traffic.hasGroups();
         client = connect(cluster, ctx);
         if (opens) {
             sendAll(client, opening.stream().filter(command -> !command.isFromOperator()));

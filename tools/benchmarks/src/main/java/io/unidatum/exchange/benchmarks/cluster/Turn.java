@@ -36,12 +36,19 @@ final class Turn {
         return Traffic.of(settings, 1_000);
     }
 
+    /** Generates the flow in this process. */
+    static OrderCycle cycle(final Settings settings) throws IOException {
+        try (Cleanup cleanup = new Cleanup()) {
+            final Path file = cleanup.folder(settings, "bench-cycle").resolve("cycle");
+            generate(settings, file);
+            return new OrderCycle(file);
+        }
+    }
+
     /** Generates the flow into a file. */
-    static Path generate(final Settings settings, final Cleanup cleanup) throws IOException {
-        final Path file = cleanup.folder(settings, "bench-cycle").resolve("cycle");
+    static void generate(final Settings settings, final Path file) throws IOException {
         new Cycles(traffic(settings).encoding(), settings.number("SEED", 1, 0))
                 .remote(file, settings.count("COMMANDS", 400_000, 1));
-        return file;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.benchmarks.runner.JournalFile;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.Side;
@@ -41,14 +42,19 @@ final class CommandFlow {
     private long oldestOrderId;
     private boolean namesByClient;
 
-    CommandFlow(final Shape shape, final Venue venue, final long seed, final OrderCycle.Writer cycle) {
+    CommandFlow(
+            final Shape shape,
+            final Venue venue,
+            final long seed,
+            final OrderCycle.Writer cycle,
+            final JournalFile journal) {
         this.shape = shape;
         this.cycle = cycle;
         machine = venue.machine;
         encoders = new CommandEncoders(seed);
         random = new RandomNumbers(seed + 1);
         books = new GeneratorBooks(shape);
-        events = new GeneratorEvents(books, venue.ring);
+        events = new GeneratorEvents(books, venue.ring, journal);
         now = machine.time();
     }
 

@@ -1,10 +1,11 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.benchmarks.runner.JournalFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 
-/** Generates the files of the {@link OrderCycle}s. */
+/** Generates the files of the {@link OrderCycle}s, and a {@link JournalFile} beside each. */
 public record Cycles(int encoding, long seed) {
     /** Writes the mixed flow for a remote exchange. It names orders by client order id alone. */
     public void remote(final Path file, final int commands) throws IOException {
@@ -46,8 +47,9 @@ public record Cycles(int encoding, long seed) {
             final Path file, final Shape shape, final BiConsumer<CommandFlow, OrderCycle.Writer> generator)
             throws IOException {
         final Venue venue = new Venue(shape, encoding);
-        try (OrderCycle.Writer cycle = new OrderCycle.Writer(file, venue.machine)) {
-            final CommandFlow flow = new CommandFlow(shape, venue, seed, cycle);
+        try (OrderCycle.Writer cycle = new OrderCycle.Writer(file, venue.machine);
+                JournalFile journal = new JournalFile(file)) {
+            final CommandFlow flow = new CommandFlow(shape, venue, seed, cycle, journal);
             generator.accept(flow, cycle);
             flow.drain();
             return flow.counts;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.engine;
 
+import io.unidatum.exchange.benchmarks.runner.JournalFile;
 import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -12,7 +13,7 @@ import io.unidatum.exchange.sbe.event.TradeDecoder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
-/** Applies the generator's journal events to {@link GeneratorBooks}, and counts events and trades. */
+/** Applies the generator's journal events to {@link GeneratorBooks}, records them, and counts them. */
 final class GeneratorEvents {
     private static final int FRAME_ALIGNMENT = 32;
 
@@ -25,6 +26,7 @@ final class GeneratorEvents {
     private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
     private final GeneratorBooks books;
     private final RecordingRing ring;
+    private final JournalFile journal;
     private long position;
     private long trades;
     private long events;
@@ -35,9 +37,10 @@ final class GeneratorEvents {
     private long clientNumber;
     private int filled;
 
-    GeneratorEvents(final GeneratorBooks books, final RecordingRing ring) {
+    GeneratorEvents(final GeneratorBooks books, final RecordingRing ring, final JournalFile journal) {
         this.books = books;
         this.ring = ring;
+        this.journal = journal;
         position = ring.position();
     }
 
@@ -67,6 +70,7 @@ final class GeneratorEvents {
     }
 
     private void readFrame(final int offset, final int end) {
+        journal.append(ring.terms(), offset, end - offset);
         final String fault = frameEvents.wrap(frame.wrapAndApplyHeader(ring.terms(), offset, header), end);
         if (fault != null) {
             throw new IllegalStateException(fault);

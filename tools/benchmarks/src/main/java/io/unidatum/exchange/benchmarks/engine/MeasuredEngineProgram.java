@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs parts of the engine benchmark on the jars of one build, in a JVM that {@link EngineProgram} starts. */
+/** Runs parts for {@link EngineBenchmark}. Later builds start it by this name. */
 public final class MeasuredEngineProgram {
     /** The setting for the folder with the flows. */
     static final String CYCLES = "BENCH_CYCLES";

@@ -18,9 +18,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A flow of commands in a file, so that every build plays the same commands and no measured JVM runs the generator. It
- * starts and ends with empty books, so it can be repeated. The sender must set a new request id and expiry time on each
- * command. The commands before and after the measured ones only fill and empty the books.
+ * A flow of commands in a file, so that no measured JVM runs the generator. It starts and ends with empty books, so it
+ * can be repeated. The sender must set a new request id and expiry time on each command. The commands before and after
+ * the measured ones only fill and empty the books.
  */
 public final class OrderCycle {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;

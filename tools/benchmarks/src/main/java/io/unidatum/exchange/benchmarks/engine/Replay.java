@@ -1,7 +1,8 @@
 package io.unidatum.exchange.benchmarks.engine;
 
-import io.unidatum.exchange.benchmarks.Baton;
+import io.unidatum.exchange.benchmarks.runner.Baton;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
+import io.unidatum.exchange.node.service.LogLookahead;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
@@ -41,7 +42,7 @@ public final class Replay {
     private final OrderCycle cycle;
     private final RecordingRing ring;
     private final ExchangeStateMachine machine;
-    private final NodePrefetch prefetch;
+    private final LogLookahead lookahead;
     private final Ingress ingress;
     private final long validNs;
     private final long stepNs;
@@ -63,7 +64,7 @@ public final class Replay {
         this.stepNs = stepNs;
         ring = venue.ring;
         machine = venue.machine;
-        prefetch = new NodePrefetch(machine);
+        lookahead = new LogLookahead(machine);
         ingress = traffic.hasGroups() ? new GroupIngress(machine, traffic) : new BatchIngress();
         validNs = traffic.validNs();
         startNs = machine.time();
@@ -159,7 +160,7 @@ public final class Replay {
         int entry = 0;
         while (entry < end) {
             final int length = log.length(entry);
-            prefetch.onEntry(buffer, entry);
+            lookahead.onCommand(buffer, entry);
             final int responseLength = machine.onCommand(
                     log.timestamp(entry), CommandEncoders.GATEWAY, buffer, entry + CommandLog.HEADER_LENGTH, length);
             responses.putInt(limit, responseLength);

@@ -66,7 +66,7 @@ final class Throughput {
         // little on this thread, once, when it hands a method to the compiler.
         final long least =
                 costs.stream().mapToLong(cost -> cost.allocatedBytes).min().orElseThrow();
-        Figures.print(shape.name() + EngineProgram.ALLOCATED, least, "bytes");
+        Figures.print(shape.name() + EngineBenchmark.ALLOCATED, least, "bytes");
     }
 
     private Cost turn() {

@@ -17,7 +17,7 @@ public record Traffic(int encoding, boolean hasClientIds, long validNs) {
     /** The first version that tracks positions, on which the flows depend. */
     private static final int MIN_ENCODING = 2;
 
-    /** Reads {@code ENCODING}, which is limited to the running build's newest, {@code IDS} and {@code VALID_MS}. */
+    /** Reads {@code ENCODING}, which is limited to this build's newest, {@code IDS} and {@code VALID_MS}. */
     public static Traffic of(final Settings settings, final long defaultValidMs) {
         final String ids = settings.word("IDS", "number");
         if (!ids.equals("number") && !ids.equals("client")) {
@@ -29,12 +29,11 @@ public record Traffic(int encoding, boolean hasClientIds, long validNs) {
                 TimeUnit.MILLISECONDS.toNanos(settings.number("VALID_MS", defaultValidMs, 1)));
     }
 
-    /** Whether commands are numbered and travel in groups. If not, the running build may lack the classes for that. */
+    /** Whether commands are numbered and travel in groups. */
     public boolean hasGroups() {
         return encoding >= EncodingVersions.GROUPS;
     }
 
-    /** Call only in a build that knows groups. */
     public CommandIdentity identity() {
         return hasClientIds ? CommandIdentity.REQUEST_ID : CommandIdentity.GATEWAY_NUMBER;
     }

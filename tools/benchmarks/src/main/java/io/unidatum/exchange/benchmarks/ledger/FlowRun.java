@@ -1,8 +1,8 @@
 package io.unidatum.exchange.benchmarks.ledger;
 
-import io.unidatum.exchange.benchmarks.Baton;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.runner.Baton;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 import java.util.List;

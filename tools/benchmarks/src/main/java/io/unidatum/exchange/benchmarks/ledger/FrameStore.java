@@ -101,7 +101,7 @@ public final class FrameStore implements JournalSource, JournalSink {
         private StoreFeed(final JournalPoint startAfter, final JournalHandler handler) {
             this.handler = handler;
             startSequence = startAfter.sequence();
-            status = ReaderCalls.connected(startAfter);
+            status = new JournalReaderStatus(true, true, false, List.of(0), startAfter, 0, 0, null, "");
         }
 
         @Override
@@ -118,7 +118,7 @@ public final class FrameStore implements JournalSource, JournalSink {
                 final long sequence = buffer.getLong(offset + 4);
                 if (sequence > startSequence) {
                     frame.wrap(buffer, offset + PREFIX, length).deliver(0, handler);
-                    ReaderCalls.endFrame(handler, frame, buffer.getLong(offset + 12), buffer.getLong(offset + 20));
+                    handler.onFrameEnd(frame.lastSequence(), buffer.getLong(offset + 12), buffer.getLong(offset + 20));
                     work++;
                 }
                 offset += PREFIX + length;

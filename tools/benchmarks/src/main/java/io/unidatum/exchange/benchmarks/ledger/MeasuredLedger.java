@@ -44,9 +44,6 @@ final class MeasuredLedger implements AutoCloseable {
         context.postgres.database = database;
         context.postgres.user = "postgres";
         context.maxBatchRows = settings.count("BATCH_ROWS", context.maxBatchRows, 1);
-        if (!settings.word("SETTLEMENT", "yes").equals("no")) {
-            context.companions.add(new SettlementPace());
-        }
         adapter = journal.frames().launch(context, steps);
     }
 

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.benchmarks.ledger;
 
-import io.unidatum.exchange.benchmarks.Baton;
 import io.unidatum.exchange.benchmarks.BenchmarkPostgres;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.benchmarks.engine.Traffic;
+import io.unidatum.exchange.benchmarks.runner.Baton;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs the ledger benchmark on the jars of one build, in a JVM that {@link LedgerProgram} starts. */
+/** Writes the flows for {@link LedgerBenchmark}. Later builds start it by this name. */
 public final class MeasuredLedgerProgram {
-    private static final int VALID_MS = 100;
     private static final int LONE_ORDERS = 500;
     private static final long LONE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -50,8 +49,8 @@ public final class MeasuredLedgerProgram {
     private void measure(final LedgerPart part) throws IOException, SQLException {
         final long seed = settings.number("SEED", 1, 0);
         final TraderFlow flow = part.flow(seed);
-        final Traffic traffic = Traffic.of(settings, VALID_MS);
-        final GeneratedJournal journal = new GeneratedJournal(flow, LedgerProgram.rate(settings), traffic, seed);
+        final Traffic traffic = LedgerBenchmark.traffic(settings);
+        final GeneratedJournal journal = new GeneratedJournal(flow, LedgerBenchmark.rate(settings), traffic, seed);
         try (MeasuredLedger ledger = new MeasuredLedger(postgres, part.label(), journal, settings)) {
             final FlowRun run = new FlowRun(ledger, postgres.pid(), settings);
             run.warmUp(flow.accounts(), traffic.hasGroups());

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.benchmarks.page;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
-import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.runner.BuildRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +44,6 @@ public final class PageProgram {
     private static Build earlierBuild(final String from, final Cleanup cleanup)
             throws IOException, InterruptedException {
         System.out.println("Preparing the earlier build " + from);
-        return new Build(Distribution.earlier(from, cleanup).home());
+        return new Build(BuildRunner.Access.CLASSES.locate(from, cleanup).home());
     }
 }

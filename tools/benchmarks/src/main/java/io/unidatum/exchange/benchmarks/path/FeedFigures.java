@@ -8,12 +8,19 @@ import java.util.Map;
 
 /** Collects the figures of one part of the feed benchmark, and prints each latency as it is added. */
 final class FeedFigures {
-    private final Map<Figure, Double> figures = new LinkedHashMap<>();
+    static final Figure SUSTAINABLE = new Figure("sustainable_per_second", "orders/s");
+
+    private final Map<Figure, Double> figures;
     private final String label;
 
     /** The label precedes each printed line. */
     FeedFigures(final String label) {
+        this(label, new LinkedHashMap<>());
+    }
+
+    FeedFigures(final String label, final Map<Figure, Double> figures) {
         this.label = label;
+        this.figures = figures;
     }
 
     void put(final String name, final String unit, final double value) {
@@ -50,7 +57,7 @@ final class FeedFigures {
                 result.sample().accepted(),
                 result.sample().requests());
         put("binary_acknowledged_per_second", "orders/s", result.acknowledgedPerSecond());
-        put("sustainable_per_second", "orders/s", result.perSecond());
+        figures.put(SUSTAINABLE, result.perSecond());
     }
 
     /** Returns the median of a latency that has been added, in µs. */

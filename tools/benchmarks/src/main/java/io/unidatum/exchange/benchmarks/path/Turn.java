@@ -24,6 +24,9 @@ final class Turn {
     /** The share of orders that the exchange did not accept, in the worst of the measured loads. */
     static final Figure NOT_ACCEPTED = new Figure("not_accepted_percent", "%");
 
+    /** The suffix of the figures for the trades per accepted order. */
+    static final String TRADES = "_trades";
+
     private static final String LOAD = "load";
     private static final long COLD_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -145,7 +148,7 @@ final class Turn {
         put(name + "_postgres_bytes", (double) stored.postgres() / orders, "B/order");
         put(name + "_wal_bytes", (double) stored.wal() / orders, "B/order");
         put(name + "_node_bytes", (double) stored.node() / orders, "B/order");
-        put(name + "_trades", (double) (trades() - tradesBefore) / orders, "1/order");
+        put(name + TRADES, (double) (trades() - tradesBefore) / orders, "1/order");
     }
 
     private long trades() {

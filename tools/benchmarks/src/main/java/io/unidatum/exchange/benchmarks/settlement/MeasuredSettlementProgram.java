@@ -1,9 +1,9 @@
 package io.unidatum.exchange.benchmarks.settlement;
 
-import io.unidatum.exchange.benchmarks.Baton;
 import io.unidatum.exchange.benchmarks.BenchmarkPostgres;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.runner.Baton;
 import io.unidatum.exchange.decoin.CustodyMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Measures one part on the build whose jars it runs on. {@link SettlementProgram} starts it and its node. */
+/** Measures one part for {@link SettlementBenchmark}. Later builds start it by this name. */
 public final class MeasuredSettlementProgram {
     private static final double MEAN_GOAL_MS = 100;
     private static final double P99_GOAL_MS = 250;
@@ -28,7 +28,7 @@ public final class MeasuredSettlementProgram {
     private final int turns = Math.min(seconds, settings.count("TURNS", 1, 1));
     private final int warmup = settings.count("WARMUP", 20, 1);
     private final int trades = settings.count("TRADES", 1_000, 1);
-    private final int accounts = settings.count("ACCOUNTS", 1_000, 2);
+    private final int accounts = SettlementBenchmark.accounts(settings);
     private final SettlementPart part = SettlementPart.valueOf(settings.word("PART", ""));
     private final int step = settings.count("STEP", 15, 3);
     private final List<Pause> pauses = new CopyOnWriteArrayList<>();

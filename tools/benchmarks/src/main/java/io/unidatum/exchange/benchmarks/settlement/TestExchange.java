@@ -28,7 +28,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** An exchange with its own database, ready to trade and to settle on the node at {@code NODE_URL}. */
 final class TestExchange implements AutoCloseable {
-    private static final int FLOAT = 1_000_000;
+    static final int FLOAT = 1_000_000;
+
     private static final String DATABASE = "settlement";
     private static final long DEADLINE_NS = TimeUnit.MINUTES.toNanos(3);
     private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);

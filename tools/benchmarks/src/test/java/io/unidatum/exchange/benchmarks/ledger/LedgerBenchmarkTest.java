@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class LedgerProgramTest {
+class LedgerBenchmarkTest {
     @Test
     void shouldRefusePacedFiguresIfEitherBuildFellBehind() {
-        assertThat(LedgerProgram.isSustained(paced(3_900, 3_800), 4_000)).isTrue();
-        assertThat(LedgerProgram.isSustained(paced(3_900, 2_000), 4_000)).isFalse();
-        assertThat(LedgerProgram.isSustained(paced(2_000, 3_800), 4_000)).isFalse();
+        assertThat(LedgerBenchmark.isSustained(paced(3_900, 3_800), 4_000)).isTrue();
+        assertThat(LedgerBenchmark.isSustained(paced(3_900, 2_000), 4_000)).isFalse();
+        assertThat(LedgerBenchmark.isSustained(paced(2_000, 3_800), 4_000)).isFalse();
     }
 
     private static TurnResults paced(final double own, final double earlier) {

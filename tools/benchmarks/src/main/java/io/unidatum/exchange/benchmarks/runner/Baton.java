@@ -1,4 +1,4 @@
-package io.unidatum.exchange.benchmarks;
+package io.unidatum.exchange.benchmarks.runner;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
