@@ -112,7 +112,7 @@ public final class EngineBenchmark {
     }
 
     private Turns startAsNode(final Contender contender, final Settings chosen) throws IOException {
-        return program(contender, chosen).startAs("node", overrides());
+        return program(contender, chosen).startAs("node", overrides()).overlapStart();
     }
 
     private static BuildProgram program(final Contender contender, final Settings chosen) throws IOException {

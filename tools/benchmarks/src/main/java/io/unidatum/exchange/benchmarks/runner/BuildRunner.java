@@ -70,11 +70,8 @@ public final class BuildRunner {
      */
     public void generateFlows(final String benchmark, final Settings flowSettings)
             throws IOException, InterruptedException, SQLException {
-        round(contender -> {
-            final RunningProgram generator = BuildBenchmarks.startGenerator(contender, benchmark, flowSettings);
-            // No clock runs, so an empty first turn lets both builds work at once.
-            return Turns.of(List.of(() -> {}, generator::runToEnd));
-        });
+        round(contender -> BuildBenchmarks.startGenerator(contender, benchmark, flowSettings)
+                .overlapStart());
         if (hasEarlierBuild()) {
             FlowCheck.requireSame(flows(false), flows(true));
         }

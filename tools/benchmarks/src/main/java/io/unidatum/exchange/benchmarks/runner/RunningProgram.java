@@ -31,6 +31,7 @@ public final class RunningProgram implements Turns {
     private final Duration turnLimit;
     private final Process process;
     private final Thread reader;
+    private boolean isStarting;
     private boolean isWaiting;
 
     /** Starts a program, which the contender's cleanup stops if it has not ended by then. */
@@ -49,6 +50,10 @@ public final class RunningProgram implements Turns {
 
     @Override
     public boolean takeNext() throws InterruptedException {
+        if (isStarting) {
+            isStarting = false;
+            return true;
+        }
         final long deadlineNs = System.nanoTime() + turnLimit.toNanos();
         if (isWaiting) {
             resume();
@@ -69,12 +74,13 @@ public final class RunningProgram implements Turns {
         return false;
     }
 
-    /** Takes all remaining turns at once. */
-    void runToEnd() throws InterruptedException {
-        boolean hasMore = true;
-        while (hasMore) {
-            hasMore = takeNext();
-        }
+    /**
+     * Lets the other build start while this program sets itself up, by adding an empty first turn. The program must
+     * measure nothing until it has passed the baton once.
+     */
+    public RunningProgram overlapStart() {
+        isStarting = true;
+        return this;
     }
 
     private void resume() {

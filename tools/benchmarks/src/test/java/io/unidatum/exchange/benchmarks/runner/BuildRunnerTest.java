@@ -70,6 +70,18 @@ class BuildRunnerTest {
     }
 
     @Test
+    void shouldLetProgramsSetThemselvesUpAtOnce() throws Exception {
+        final String awaitOther = "until [ -e '%s' ]; do sleep 0.01; done\n".formatted(folder.resolve("started"));
+        final String report = PASS + "echo FIGURE rate 7 1/s";
+        final BuildRunner runner = runner("touch '" + folder.resolve("started") + "'\n" + report, awaitOther + report);
+
+        final TurnResults results =
+                runner.compare(1, contender -> startAsNode(contender).overlapStart());
+
+        assertThat(results.earlier()).containsExactly(Map.of(RATE, 7.0));
+    }
+
+    @Test
     void shouldRunEachBuildOnItsOwnJarsAloneOnThisJdkAndWithoutAClassCache() throws Exception {
         final String script =
                 "printf '%s\\n' \"$1\" \"$EXCHANGE_JAVA_OPTS\" \"$CLASSPATH\" \"$JAVA_HOME\" > \"$0.call\"";
@@ -142,7 +154,7 @@ class BuildRunnerTest {
         }
     }
 
-    private static Turns startAsNode(final Contender contender) throws IOException {
+    private static RunningProgram startAsNode(final Contender contender) throws IOException {
         return new BuildProgram(contender, Figures.class, SETTINGS).startAs("node", List.of("-Dours"));
     }
 
