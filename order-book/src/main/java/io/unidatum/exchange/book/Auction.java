@@ -16,8 +16,18 @@ public final class Auction {
      * @param reference the tie-breaking price, usually the last trade price; 0 if there is none.
      */
     public void find(final MatchingBook<?> book, final long reference) {
-        final PriceLadder<?> bids = book.ladder(BookSide.BUY);
-        final PriceLadder<?> asks = book.ladder(BookSide.SELL);
+        find(book.core(), reference);
+    }
+
+    /**
+     * As {@link #find(MatchingBook, long)}.
+     *
+     * @param book the book, which may be crossed.
+     * @param reference the tie-breaking price; 0 if there is none.
+     */
+    public void find(final IndexedBook book, final long reference) {
+        final PriceLadder bids = book.ladder(BookSide.BUY);
+        final PriceLadder asks = book.ladder(BookSide.SELL);
         best.clear();
         if (!book.isCrossed()) {
             return;
@@ -44,7 +54,7 @@ public final class Auction {
     }
 
     /** Sums the bids at or above a price, and leaves the cursor on the lowest of them. At least one must exist. */
-    private static long demand(final PriceLadder<?> bids, final long lowest) {
+    private static long demand(final PriceLadder bids, final long lowest) {
         bids.toBest();
         long demand = bids.levelTotal();
         while (bids.toWorse()) {

@@ -5,17 +5,14 @@ package io.unidatum.exchange.book;
  * it loads the path to the price level and the level's last order. For an order that will trade, it loads the first
  * makers.
  *
- * <p>Java has no prefetch instruction, so ordinary reads are used. Each pass follows one pointer for every order in the
- * group. The loads within a pass are independent, which lets the processor overlap their cache misses.
+ * <p>Java has no prefetch instruction, so ordinary reads are used. The loads for different orders are independent,
+ * which lets the processor overlap their cache misses.
  */
 public final class BookLookahead {
-    private final PriceLadder<?>[] ladders;
+    private final PriceLadder[] ladders;
     private final long[] prices;
-    private final PriceTrie[] tries;
-    private final TrieLeaf[] leaves;
-    private final PriceLevel[] levels;
-    private final PriceLadder<?>[] opposite;
-    private final PriceLadder<?>[] taken;
+    private final PriceLadder[] opposite;
+    private final PriceLadder[] taken;
     private final BookOrder[] makers;
     private final int makersPerTaker;
     private int count;
@@ -28,16 +25,12 @@ public final class BookLookahead {
      * @param size the maximum number of orders in a group.
      * @param makersPerTaker the maximum number of makers to prefetch for each taker.
      */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     public BookLookahead(final int size, final int makersPerTaker) {
         this.makersPerTaker = makersPerTaker;
-        ladders = new PriceLadder<?>[size];
+        ladders = new PriceLadder[size];
         prices = new long[size];
-        tries = new PriceTrie[size];
-        leaves = new TrieLeaf[size];
-        levels = new PriceLevel[size];
-        opposite = new PriceLadder<?>[size];
-        taken = new PriceLadder<?>[size];
+        opposite = new PriceLadder[size];
+        taken = new PriceLadder[size];
         makers = new BookOrder[size * makersPerTaker];
     }
 
@@ -56,8 +49,8 @@ public final class BookLookahead {
      * @param price the limit price in the book's unit, above 0.
      */
     public void add(final MatchingBook<?> book, final BookSide side, final long price) {
-        ladders[count] = book.ladder(side);
-        opposite[count] = book.ladder(side.opposite());
+        ladders[count] = book.core().ladder(side);
+        opposite[count] = book.core().ladder(side.opposite());
         prices[count] = price;
         count++;
     }
@@ -69,7 +62,7 @@ public final class BookLookahead {
      * @param side of the order.
      */
     public void addTaker(final MatchingBook<?> book, final BookSide side) {
-        taken[takers++] = book.ladder(side.opposite());
+        taken[takers++] = book.core().ladder(side.opposite());
     }
 
     /**
@@ -80,30 +73,13 @@ public final class BookLookahead {
     public long read() {
         long read = 0;
         for (int i = 0; i < count; i++) {
-            tries[i] = ladders[i].trie();
             read += ladders[i].quantity() + opposite[i].quantity();
-        }
-        for (int i = 0; i < count; i++) {
-            leaves[i] = tries[i].recent(prices[i]);
         }
         for (int i = 0; i < takers; i++) {
             findMakers(taken[i].best());
         }
         for (int i = 0; i < count; i++) {
-            final TrieLeaf leaf = leaves[i];
-            read += leaf == null ? 0 : leaf.bitmap + leaf.prefix;
-        }
-        for (int i = 0; i < count; i++) {
-            final TrieLeaf leaf = leaves[i];
-            levels[i] = leaf == null ? null : leaf.level(tries[i].index(prices[i]));
-        }
-        for (int i = 0; i < count; i++) {
-            final PriceLevel level = levels[i];
-            read += level == null ? 0 : level.total + level.orderCount;
-        }
-        for (int i = 0; i < count; i++) {
-            final PriceLevel level = levels[i];
-            read += level == null ? 0 : level.touch();
+            read += ladders[i].orders().next(ladders[i].touch(prices[i]));
         }
         return read;
     }
@@ -127,10 +103,10 @@ public final class BookLookahead {
         if (level == null) {
             return;
         }
-        QueueNode node = level.next;
-        for (int i = 0; i < makersPerTaker && node != level; i++) {
-            makers[makerCount++] = (BookOrder) node;
-            node = node.next;
+        BookOrder order = level.first();
+        for (int i = 0; i < makersPerTaker && order != null; i++) {
+            makers[makerCount++] = order;
+            order = order.behind();
         }
     }
 }

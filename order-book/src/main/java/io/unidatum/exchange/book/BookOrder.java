@@ -4,11 +4,17 @@ package io.unidatum.exchange.book;
  * An order in the book: side, price, open quantity, an opaque owner tag, and the links of its level's queue. Callers of
  * {@link MatchingBook} extend this class with their own fields, and may reuse an instance once it has left the book.
  */
-public class BookOrder extends QueueNode {
+public class BookOrder {
 
     private static final Prevention[] PREVENTIONS = Prevention.values();
 
-    PriceLevel level;
+    /** The index that its book has lent it, and the lender. Both are valid only while the order rests or is matched. */
+    int index;
+
+    ObjectOrders<?> storage;
+    int level;
+    int previous;
+    int next;
     /** Ordinals take less room than references, and storing them needs no barrier of the garbage collector. */
     byte sideOrdinal;
 
@@ -24,13 +30,13 @@ public class BookOrder extends QueueNode {
     boolean guarded;
 
     /**
-     * Prefetches the order's level and neighbours, which removing the order will modify. Call this early so that the
+     * Prefetches the order's neighbours, which removing the order will modify. Call this early so that the
      * loads overlap with other work.
      *
      * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public final long touch() {
-        return level == null ? leaves : level.total + (previous.next == next.previous ? leaves : 0);
+        return isResting() ? storage.next(previous) + storage.previous(next) : leaves;
     }
 
     /**
@@ -39,7 +45,11 @@ public class BookOrder extends QueueNode {
      * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public final long touchBook() {
-        return level == null ? leaves : level.ladder.quantity() + level.leaf.bitmap;
+        if (!isResting()) {
+            return leaves;
+        }
+        final PriceLevel own = storage.pools.level(level);
+        return own.ladder.quantity() + own.leaf.bitmap;
     }
 
     /**
@@ -143,31 +153,11 @@ public class BookOrder extends QueueNode {
 
     /** Whether it rests in a book. */
     public final boolean isResting() {
-        return level != null;
+        return level != IndexedOrders.NONE;
     }
 
     /** Returns the next order in the level's queue, or null if this order is last or is not resting. */
     public final BookOrder behind() {
-        return level == null || next == level ? null : (BookOrder) next;
-    }
-
-    /** Deducts a fill from the open and visible quantities. */
-    final void fill(final long by) {
-        leaves -= by;
-        if (display != 0) {
-            visible -= by;
-        }
-    }
-
-    /** Deducts an auction fill from the visible quantity first, then from the hidden quantity. */
-    final void fillAll(final long by) {
-        leaves -= by;
-        visible = Math.max(0, visible - by);
-    }
-
-    /** Reduces the open quantity, taking from the hidden part first. */
-    final void shrink(final long by) {
-        leaves -= by;
-        visible = Math.min(visible, leaves);
+        return isResting() ? storage.get(next) : null;
     }
 }

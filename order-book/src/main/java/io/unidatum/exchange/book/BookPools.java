@@ -1,5 +1,7 @@
 package io.unidatum.exchange.book;
 
+import java.util.Arrays;
+
 /**
  * Reusable price levels and index nodes. Books on one thread can share them, so that their memory follows the peak of
  * their total depth and not the sum of each book's peak. Not thread safe.
@@ -11,6 +13,12 @@ public final class BookPools {
      */
     private static final int DENSE_NODES = 1 << 14;
 
+    private static final int INITIAL_LEVELS = 64;
+
+    /** All levels by number, whether in use or free. */
+    private PriceLevel[] numbered = new PriceLevel[INITIAL_LEVELS];
+
+    private int nextNumber = IndexedOrders.NONE + 1;
     private int denseNodesLeft;
     private PriceLevel levels;
     private TrieLeaf leaves;
@@ -28,10 +36,14 @@ public final class BookPools {
     PriceLevel acquireLevel() {
         final PriceLevel level = levels;
         if (level == null) {
-            return new PriceLevel();
+            return newLevel();
         }
         levels = level.nextInPool;
         return level;
+    }
+
+    PriceLevel level(final int number) {
+        return numbered[number];
     }
 
     TrieLeaf acquireLeaf() {
@@ -74,5 +86,13 @@ public final class BookPools {
         }
         denseNodesLeft--;
         return true;
+    }
+
+    private PriceLevel newLevel() {
+        if (nextNumber == numbered.length) {
+            numbered = Arrays.copyOf(numbered, 2 * nextNumber);
+        }
+        numbered[nextNumber] = new PriceLevel(nextNumber);
+        return numbered[nextNumber++];
     }
 }

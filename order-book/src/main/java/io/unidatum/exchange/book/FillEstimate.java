@@ -1,10 +1,12 @@
 package io.unidatum.exchange.book;
 
+import static io.unidatum.exchange.book.IndexedOrders.NONE;
+
 import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /** Computes how much of an order would fill by simulating the match, without modifying the book. */
-final class FillEstimate<T extends BookOrder> {
+final class FillEstimate {
     private static final int INITIAL_CAPACITY = 64;
 
     /**
@@ -13,38 +15,40 @@ final class FillEstimate<T extends BookOrder> {
      */
     private static final int MAX_RETAINED = 1024;
 
-    private final MatchListener<T> listener;
+    private final IndexedOrders orders;
+    private final IndexedListener listener;
     /** Simulated fill quantity by position. Used only if the side has guarded orders. */
     private Long2LongHashMap plannedByPosition = new Long2LongHashMap(0);
 
     /** Orders at the current level that would be refilled; {@code planned} holds their simulated fills so far. */
-    private BookOrder[] refilled = new BookOrder[INITIAL_CAPACITY];
+    private int[] refilled = new int[INITIAL_CAPACITY];
 
     private long[] planned = new long[INITIAL_CAPACITY];
 
     private boolean tracksPositions;
 
-    FillEstimate(final MatchListener<T> listener) {
+    FillEstimate(final IndexedOrders orders, final IndexedListener listener) {
+        this.orders = orders;
         this.listener = listener;
     }
 
-    long fillable(final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted) {
+    long fillable(final int taker, final PriceLadder makers, final long worstPrice, final long wanted) {
         if (makers.hasGuarded()) {
             return simulate(taker, makers, worstPrice, wanted, Long.MAX_VALUE);
         }
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
             long own = 0;
-            if (taker.owner != 0) {
+            if (orders.owner(taker) != 0) {
                 long beforeOwn = 0;
-                for (T maker = makers.levelFirst(); maker != null; maker = makers.behind(maker)) {
-                    if (maker.owner != taker.owner) {
-                        beforeOwn += maker.visible();
+                for (int maker = makers.levelFirst(); maker != NONE; maker = orders.next(maker)) {
+                    if (orders.owner(maker) != orders.owner(taker)) {
+                        beforeOwn += orders.visible(maker);
                         if (beforeOwn >= left) {
                             return wanted;
                         }
-                    } else if (taker.prevention() == Prevention.CANCEL_OLDEST) {
-                        own += maker.leaves;
+                    } else if (orders.prevention(taker) == Prevention.CANCEL_OLDEST) {
+                        own += orders.leaves(maker);
                     } else {
                         // Icebergs are refilled behind the resting order of the taker's owner, where matching stops.
                         // Their hidden quantity therefore cannot be filled.
@@ -61,18 +65,18 @@ final class FillEstimate<T extends BookOrder> {
         return wanted - left;
     }
 
-    boolean canFill(final T taker, final PriceLadder<T> makers, final long worstPrice, final long maxSteps) {
-        if (!levelsHold(makers, worstPrice, taker.leaves, maxSteps, false)) {
+    boolean canFill(final int taker, final PriceLadder makers, final long worstPrice, final long maxSteps) {
+        if (!levelsHold(makers, worstPrice, orders.leaves(taker), maxSteps, false)) {
             return false;
         }
         final long fillable = maxSteps == Long.MAX_VALUE
-                ? fillable(taker, makers, worstPrice, taker.leaves)
-                : simulate(taker, makers, worstPrice, taker.leaves, maxSteps);
-        return fillable == taker.leaves;
+                ? fillable(taker, makers, worstPrice, orders.leaves(taker))
+                : simulate(taker, makers, worstPrice, orders.leaves(taker), maxSteps);
+        return fillable == orders.leaves(taker);
     }
 
-    boolean offersUnguarded(final T taker, final PriceLadder<T> makers, final long worstPrice, final long maxLevels) {
-        return !makers.hasGuarded() && levelsHold(makers, worstPrice, taker.leaves, maxLevels, true);
+    boolean offersUnguarded(final int taker, final PriceLadder makers, final long worstPrice, final long maxLevels) {
+        return !makers.hasGuarded() && levelsHold(makers, worstPrice, orders.leaves(taker), maxLevels, true);
     }
 
     /**
@@ -81,7 +85,7 @@ final class FillEstimate<T extends BookOrder> {
      * @param countsLevels whether a step is a level, instead of an order.
      */
     private boolean levelsHold(
-            final PriceLadder<T> makers,
+            final PriceLadder makers,
             final long worstPrice,
             final long wanted,
             final long maxSteps,
@@ -102,7 +106,7 @@ final class FillEstimate<T extends BookOrder> {
     }
 
     private long simulate(
-            final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxSteps) {
+            final int taker, final PriceLadder makers, final long worstPrice, final long wanted, final long maxSteps) {
         tracksPositions = makers.hasGuarded();
         if (tracksPositions) {
             plannedByPosition.clear();
@@ -118,23 +122,23 @@ final class FillEstimate<T extends BookOrder> {
      * the number of orders and refills, each of which is a step.
      */
     private long inRounds(
-            final T taker, final PriceLadder<T> makers, final long worstPrice, final long wanted, final long maxSteps) {
+            final int taker, final PriceLadder makers, final long worstPrice, final long wanted, final long maxSteps) {
         long steps = 0;
         long left = wanted;
         for (boolean any = makers.toBest(); any && mayTrade(makers, worstPrice); any = makers.toWorse()) {
             int count = 0;
-            for (T maker = makers.levelFirst(); maker != null; maker = makers.behind(maker)) {
+            for (int maker = makers.levelFirst(); maker != NONE; maker = orders.next(maker)) {
                 if (steps++ == maxSteps) {
                     return wanted - left;
                 }
-                if (maker.owner == taker.owner && taker.owner != 0) {
-                    if (taker.prevention() != Prevention.CANCEL_OLDEST) {
+                if (orders.owner(maker) == orders.owner(taker) && orders.owner(taker) != 0) {
+                    if (orders.prevention(taker) != Prevention.CANCEL_OLDEST) {
                         return wanted - left;
                     }
                     continue;
                 }
                 final long open = open(maker, 0);
-                final long quantity = plan(maker, Math.min(Math.min(open, maker.visible()), left));
+                final long quantity = plan(maker, Math.min(Math.min(open, orders.visible(maker)), left));
                 left -= quantity;
                 if (left == 0) {
                     return wanted;
@@ -151,9 +155,9 @@ final class FillEstimate<T extends BookOrder> {
                     if (steps++ == maxSteps) {
                         return wanted - left;
                     }
-                    final BookOrder maker = refilled[i];
+                    final int maker = refilled[i];
                     final long open = open(maker, planned[i]);
-                    final long quantity = plan(maker, Math.min(Math.min(open, maker.display), left));
+                    final long quantity = plan(maker, Math.min(Math.min(open, orders.display(maker)), left));
                     left -= quantity;
                     if (left == 0) {
                         return wanted;
@@ -170,21 +174,19 @@ final class FillEstimate<T extends BookOrder> {
     }
 
     /** Returns the quantity that an order may still trade after the fills simulated so far. */
-    @SuppressWarnings("unchecked")
-    private long open(final BookOrder order, final long alreadyPlanned) {
-        final long open = order.leaves - alreadyPlanned;
-        if (!order.guarded || open == 0) {
+    private long open(final int order, final long alreadyPlanned) {
+        final long open = orders.leaves(order) - alreadyPlanned;
+        if (!orders.isGuarded(order) || open == 0) {
             return open;
         }
-        final long position = listener.positionKey((T) order);
+        final long position = listener.positionKey(order);
         final long ahead = position == 0 ? alreadyPlanned : plannedByPosition.get(position);
-        return Math.max(0, Math.min(open, listener.allowed((T) order) - ahead));
+        return Math.max(0, Math.min(open, listener.allowed(order) - ahead));
     }
 
     /** Records a simulated fill and returns its quantity. */
-    @SuppressWarnings("unchecked")
-    private long plan(final BookOrder order, final long quantity) {
-        final long position = tracksPositions ? listener.positionKey((T) order) : 0;
+    private long plan(final int order, final long quantity) {
+        final long position = tracksPositions ? listener.positionKey(order) : 0;
         if (position != 0 && quantity != 0) {
             plannedByPosition.put(position, plannedByPosition.get(position) + quantity);
         }
@@ -201,14 +203,14 @@ final class FillEstimate<T extends BookOrder> {
     private void releaseExcess() {
         if (planned.length > MAX_RETAINED) {
             planned = new long[MAX_RETAINED];
-            refilled = new BookOrder[MAX_RETAINED];
+            refilled = new int[MAX_RETAINED];
         }
         if (plannedByPosition.size() > MAX_RETAINED) {
             plannedByPosition = new Long2LongHashMap(0);
         }
     }
 
-    private boolean mayTrade(final PriceLadder<T> makers, final long worstPrice) {
+    private boolean mayTrade(final PriceLadder makers, final long worstPrice) {
         return makers.reaches(makers.levelPrice(), worstPrice);
     }
 }

@@ -1,28 +1,19 @@
 package io.unidatum.exchange.book;
 
 /**
- * The matching core, with price-time priority and self-trade prevention. It operates on the caller's order objects,
- * which extend {@link BookOrder}, and has no id index or order pool. Arguments are not validated: behaviour is
+ * An {@link IndexedBook} for callers whose orders are objects, which extend {@link BookOrder}. It has no id index or
+ * order pool; callers that identify orders by id use {@link PooledOrderBook}. Arguments are not validated: behaviour is
  * undefined if a price or quantity is not positive, or if an order is placed while already resting.
  *
- * <p>The exchange's engine uses this class directly: it settles each match on its own order objects, and its
- * reduce-only orders are {@linkplain BookOrder#guarded(boolean) guarded}. Callers that identify orders by id use
- * {@link PooledOrderBook}.
- *
- * <p>Not thread safe. Does not allocate once the book has reached its peak number of levels.
+ * <p>Not thread safe. Does not allocate once the book has reached its peak number of orders and levels.
  *
  * @param <T> the type of every order in the book.
  */
 public final class MatchingBook<T extends BookOrder> {
-    private final PriceLadder<T> bids;
-    private final PriceLadder<T> asks;
-    /** Indexed by side ordinal. Sides arrive in random order, so a branch would be mispredicted half the time. */
-    private final PriceLadder<T>[] ladders;
-
+    private final ObjectOrders<T> orders;
+    private final IndexedBook core;
     private final MatchListener<T> listener;
-    private final FillEstimate<T> estimate;
-    /** Reprices an auction if the book is still crossed after a round. */
-    private final Auction auction = new Auction();
+    private AuctionListener<T> auctionListener;
 
     /**
      * Creates an empty book.
@@ -39,13 +30,10 @@ public final class MatchingBook<T extends BookOrder> {
      * @param listener receives every match.
      * @param pools shared only with books on the same thread.
      */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     public MatchingBook(final MatchListener<T> listener, final BookPools pools) {
-        bids = new PriceLadder<>(BookSide.BUY, pools);
-        asks = new PriceLadder<>(BookSide.SELL, pools);
         this.listener = listener;
-        ladders = new PriceLadder[] {bids, asks};
-        estimate = new FillEstimate<>(listener);
+        orders = new ObjectOrders<>(pools);
+        core = new IndexedBook(orders, new Callbacks(), pools);
     }
 
     /**
@@ -60,22 +48,10 @@ public final class MatchingBook<T extends BookOrder> {
      * @return the reason that matching stopped.
      */
     public Placement match(final T taker, final long worstPrice) {
-        final PriceLadder<T> makers = ladders[1 - taker.sideOrdinal];
-        while (makers.reaches(worstPrice)) {
-            final T maker = makers.first();
-            listener.beforeMatch(maker);
-            if (maker.owner == taker.owner && taker.owner != 0) {
-                if (preventSelfTrade(makers, maker, taker)) {
-                    return Placement.SELF_TRADE;
-                }
-            } else if (!maker.guarded || mayTrade(makers, maker)) {
-                trade(makers, maker, taker);
-                if (taker.leaves == 0) {
-                    return Placement.FILLED;
-                }
-            }
-        }
-        return makers.isEmpty() ? Placement.NO_LIQUIDITY : Placement.PRICE_BEYOND_LIMIT;
+        final int index = orders.add(taker);
+        final Placement result = core.match(index, worstPrice);
+        orders.release(index);
+        return result;
     }
 
     /**
@@ -89,7 +65,10 @@ public final class MatchingBook<T extends BookOrder> {
      * @return a quantity from 0 to {@code wanted}.
      */
     public long fillable(final T taker, final long worstPrice, final long wanted) {
-        return estimate.fillable(taker, ladder(taker.side().opposite()), worstPrice, wanted);
+        final int index = orders.add(taker);
+        final long result = core.fillable(index, worstPrice, wanted);
+        orders.release(index);
+        return result;
     }
 
     /**
@@ -103,7 +82,10 @@ public final class MatchingBook<T extends BookOrder> {
      * @return false if some quantity would be left after those.
      */
     public boolean canFill(final T taker, final long worstPrice, final long maxSteps) {
-        return estimate.canFill(taker, ladder(taker.side().opposite()), worstPrice, maxSteps);
+        final int index = orders.add(taker);
+        final boolean result = core.canFill(index, worstPrice, maxSteps);
+        orders.release(index);
+        return result;
     }
 
     /**
@@ -117,7 +99,10 @@ public final class MatchingBook<T extends BookOrder> {
      * @return false if the totals do not settle the question, or are too small.
      */
     public boolean offersUnguarded(final T taker, final long worstPrice, final long maxLevels) {
-        return estimate.offersUnguarded(taker, ladder(taker.side().opposite()), worstPrice, maxLevels);
+        final int index = orders.add(taker);
+        final boolean result = core.offersUnguarded(index, worstPrice, maxLevels);
+        orders.release(index);
+        return result;
     }
 
     /**
@@ -134,11 +119,8 @@ public final class MatchingBook<T extends BookOrder> {
      * @param matches receives the matches.
      */
     public void uncross(final long price, final AuctionListener<T> matches) {
-        uncrossOnce(price, matches);
-        while (isCrossed()) {
-            auction.find(this, price);
-            uncrossOnce(auction.price(), matches);
-        }
+        auctionListener = matches;
+        core.uncross(price);
     }
 
     /**
@@ -149,28 +131,13 @@ public final class MatchingBook<T extends BookOrder> {
      * @param matches receives the matches.
      */
     public void uncrossOnce(final long price, final AuctionListener<T> matches) {
-        while (bids.reaches(price) && asks.reaches(price)) {
-            final T bid = bids.first();
-            final T ask = asks.first();
-            listener.beforeMatch(bid);
-            listener.beforeMatch(ask);
-            if ((!bid.guarded || mayTrade(bids, bid)) && (!ask.guarded || mayTrade(asks, ask))) {
-                final long quantity = Math.min(bid.leaves, ask.leaves);
-                final boolean refillsBid = take(bids, bid, quantity);
-                final boolean refillsAsk = take(asks, ask, quantity);
-                matches.onAuctionMatch(bid, ask, price, quantity);
-                if (refillsBid) {
-                    refill(bids, bid);
-                } else if (refillsAsk) {
-                    refill(asks, ask);
-                }
-            }
-        }
+        auctionListener = matches;
+        core.uncrossOnce(price);
     }
 
     /** Whether the best bid is at or above the best ask. */
     public boolean isCrossed() {
-        return !bids.isEmpty() && !asks.isEmpty() && bids.bestPrice() >= asks.bestPrice();
+        return core.isCrossed();
     }
 
     /**
@@ -179,7 +146,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
      */
     public void rest(final T order) {
-        ladders[order.sideOrdinal].append(order);
+        core.rest(orders.add(order));
     }
 
     /**
@@ -188,7 +155,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order that rests in this book.
      */
     public void remove(final T order) {
-        ladderOf(order).remove(order);
+        core.remove(order.index);
     }
 
     /**
@@ -198,7 +165,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param newLeaves the new open quantity, above 0 and below the current one.
      */
     public void reduce(final T order, final long newLeaves) {
-        ladderOf(order).shrink(order, order.leaves - newLeaves);
+        core.reduce(order.index, newLeaves);
     }
 
     /**
@@ -208,7 +175,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return null if the side is empty.
      */
     public PriceLevel best(final BookSide side) {
-        return ladder(side).best();
+        return core.best(side);
     }
 
     /**
@@ -219,7 +186,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return null if there is none.
      */
     public PriceLevel worse(final BookSide side, final PriceLevel level) {
-        return ladder(side).worse(level);
+        return core.worse(side, level);
     }
 
     /**
@@ -230,7 +197,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return null if nothing rests there.
      */
     public PriceLevel level(final BookSide side, final long price) {
-        return ladder(side).level(price);
+        return core.level(side, price);
     }
 
     /**
@@ -241,7 +208,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return true if the side's total would still fit in a {@code long}.
      */
     public boolean hasRoomFor(final BookSide side, final long quantity) {
-        return ladder(side).hasRoomFor(quantity);
+        return core.hasRoomFor(side, quantity);
     }
 
     /**
@@ -251,7 +218,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return the quantity in the caller's unit.
      */
     public long openQuantity(final BookSide side) {
-        return ladder(side).quantity();
+        return core.openQuantity(side);
     }
 
     /**
@@ -261,101 +228,62 @@ public final class MatchingBook<T extends BookOrder> {
      * @return the full reduction, unless the order is an iceberg.
      */
     public long withdrawn(final BookSide side) {
-        return ladder(side).withdrawn();
+        return core.withdrawn(side);
     }
 
     /**
-     * Prefetches the array of ladders; see {@link BookLookahead}.
+     * Prefetches both sides of the book; see {@link BookLookahead}.
      *
      * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public long touch() {
-        return ladders.length;
+        return core.openQuantity(BookSide.BUY) + core.openQuantity(BookSide.SELL);
     }
 
-    PriceLadder<T> ladder(final BookSide side) {
-        return ladders[side.ordinal()];
+    IndexedBook core() {
+        return core;
     }
 
-    PriceLadder<T> opposite(final BookSide side) {
-        return ladders[1 - side.ordinal()];
-    }
-
-    /** Finds the ladder through the order's level, which avoids reading the order's side. */
-    @SuppressWarnings("unchecked")
-    private PriceLadder<T> ladderOf(final T order) {
-        return (PriceLadder<T>) order.level.ladder;
-    }
-
-    private void trade(final PriceLadder<T> makers, final T maker, final T taker) {
-        final long quantity = Math.min(maker.visible(), taker.leaves);
-        final long price = maker.price;
-        taker.leaves -= quantity;
-        makers.fill(maker, quantity);
-        if (maker.leaves == 0) {
-            makers.remove(maker);
-        } else if (maker.visible() == 0) {
-            listener.onMatch(maker, taker, price, quantity);
-            refill(makers, maker);
-            return;
+    /** Translates the core's callbacks from indexes to objects. */
+    private final class Callbacks implements IndexedListener {
+        @Override
+        public void beforeMatch(final int resting) {
+            listener.beforeMatch(orders.get(resting));
         }
-        listener.onMatch(maker, taker, price, quantity);
-    }
 
-    /** Applies the taker's self-trade prevention mode. Returns true if the taker must stop matching. */
-    private boolean preventSelfTrade(final PriceLadder<T> makers, final T maker, final T taker) {
-        switch (taker.prevention()) {
-            case CANCEL_NEWEST -> {
-                return true;
-            }
-            case DECREMENT_AND_CANCEL -> {
-                final long quantity = Math.min(maker.leaves, taker.leaves);
-                taker.leaves -= quantity;
-                makers.shrink(maker, quantity);
-                if (maker.leaves == 0) {
-                    makers.remove(maker);
-                }
-                listener.onSelfTrade(maker, taker, quantity, quantity);
-                return taker.leaves == 0;
-            }
-            default -> {
-                makers.remove(maker);
-                final boolean stops = taker.prevention() == Prevention.CANCEL_BOTH;
-                listener.onSelfTrade(maker, taker, maker.leaves, 0);
-                return stops;
-            }
+        @Override
+        public void onMatch(final int maker, final int taker, final long price, final long quantity) {
+            listener.onMatch(orders.get(maker), orders.get(taker), price, quantity);
         }
-    }
 
-    /** Reduces a guarded order to its allowed quantity. Returns false if that removed the order. */
-    private boolean mayTrade(final PriceLadder<T> orders, final T order) {
-        final long allowed = listener.allowed(order);
-        if (allowed >= order.leaves) {
-            return true;
+        @Override
+        public void onAuctionMatch(final int bid, final int ask, final long price, final long quantity) {
+            auctionListener.onAuctionMatch(orders.get(bid), orders.get(ask), price, quantity);
         }
-        if (allowed <= 0) {
-            orders.remove(order);
-            listener.onGuarded(order, order.leaves);
-            return false;
-        }
-        final long cut = order.leaves - allowed;
-        orders.shrink(order, cut);
-        listener.onGuarded(order, cut);
-        return true;
-    }
 
-    /** Applies an auction fill. Returns true if the order is an iceberg that needs a refill. */
-    private boolean take(final PriceLadder<T> orders, final T order, final long quantity) {
-        orders.fillAll(order, quantity);
-        if (order.leaves == 0) {
-            orders.remove(order);
-            return false;
+        @Override
+        public void onRefill(final int maker) {
+            listener.onRefill(orders.get(maker));
         }
-        return order.visible() == 0;
-    }
 
-    private void refill(final PriceLadder<T> orders, final T order) {
-        orders.refill(order);
-        listener.onRefill(order);
+        @Override
+        public void onSelfTrade(final int maker, final int taker, final long makerQuantity, final long takerQuantity) {
+            listener.onSelfTrade(orders.get(maker), orders.get(taker), makerQuantity, takerQuantity);
+        }
+
+        @Override
+        public long allowed(final int order) {
+            return listener.allowed(orders.get(order));
+        }
+
+        @Override
+        public long positionKey(final int order) {
+            return listener.positionKey(orders.get(order));
+        }
+
+        @Override
+        public void onGuarded(final int order, final long quantity) {
+            listener.onGuarded(orders.get(order), quantity);
+        }
     }
 }

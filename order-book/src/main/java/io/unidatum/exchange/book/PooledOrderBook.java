@@ -236,7 +236,7 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     private boolean wouldTake(final BookSide side, final long price) {
-        return book.opposite(side).reaches(price);
+        return book.core().opposite(side).reaches(price);
     }
 
     private PooledOrder accept(

@@ -1,30 +1,28 @@
 package io.unidatum.exchange.book;
 
-/**
- * One side of a book: its levels ordered by price, each with a FIFO queue of orders in a circular list.
- *
- * @param <T> the order type.
- */
-final class PriceLadder<T extends BookOrder> {
-    /** The best rank of an empty side. An ask at {@code Long.MAX_VALUE} has the same rank. */
-    private static final long NONE = Long.MAX_VALUE;
+import static io.unidatum.exchange.book.IndexedOrders.NONE;
 
+/** One side of a book: its levels ordered by price, each with a FIFO queue of orders in a doubly linked list. */
+final class PriceLadder {
+    /** The best rank of an empty side. An ask at {@code Long.MAX_VALUE} has the same rank. */
+    private static final long NO_RANK = Long.MAX_VALUE;
+
+    private final IndexedOrders orders;
     private final BookPools pools;
     private final PriceTrie trie;
     /** XOR mask that converts a price to its rank without a branch. The lowest rank is best on both sides. */
     private final long rankMask;
 
     private PriceLevel best;
-    /** The previous best level, cached until a level is added or removed. A new best price is often short-lived. */
-    private PriceLevel displaced;
 
     private PriceLevel cursor;
-    private long bestRank = NONE;
+    private long bestRank = NO_RANK;
     private long quantity;
     private long withdrawn;
     private int guardedOrders;
 
-    PriceLadder(final BookSide side, final BookPools pools) {
+    PriceLadder(final BookSide side, final IndexedOrders orders, final BookPools pools) {
+        this.orders = orders;
         this.pools = pools;
         trie = new PriceTrie(side == BookSide.BUY, pools);
         rankMask = side == BookSide.BUY ? -1 : 0;
@@ -34,8 +32,15 @@ final class PriceLadder<T extends BookOrder> {
         return best;
     }
 
-    PriceTrie trie() {
-        return trie;
+    IndexedOrders orders() {
+        return orders;
+    }
+
+    /** Returns the last order at a price if that takes no search, and otherwise NONE. */
+    int touch(final long price) {
+        final TrieLeaf leaf = trie.recent(price);
+        final PriceLevel level = leaf == null ? null : leaf.level(trie.index(price));
+        return level == null ? NONE : level.last;
     }
 
     PriceLevel worse(final PriceLevel level) {
@@ -52,80 +57,85 @@ final class PriceLadder<T extends BookOrder> {
     }
 
     /** Returns the order with the highest priority. The side must not be empty. */
-    T first() {
-        return first(best);
+    int first() {
+        return best.first;
     }
 
     /** Puts an order at the back of its level's queue. */
-    void append(final T order) {
-        final long rank = order.price ^ rankMask;
-        PriceLevel level = best;
-        if (rank != bestRank || level == null) {
-            level = getOrAdd(order.price);
-            if (rank < bestRank || best == null) {
-                displaced = best;
-                best = level;
-                bestRank = rank;
-            }
-        }
-        level.append(order);
-        quantity += order.leaves;
-        if (order.guarded) {
+    void append(final int order) {
+        final long price = orders.price(order);
+        final PriceLevel level = getOrAdd(price);
+        final long leaves = orders.leaves(order);
+        orders.level(order, level.number);
+        link(level, order);
+        level.total += leaves;
+        level.orderCount++;
+        quantity += leaves;
+        if (orders.isGuarded(order)) {
             guardedOrders++;
+        }
+        if (orders.display(order) != 0) {
+            orders.visible(order, Math.min(orders.visible(order), leaves));
+            level.hidden += hidden(order);
         }
     }
 
     /** Removes an order, and its level if that becomes empty. */
-    void remove(final T order) {
-        final PriceLevel level = order.level;
-        quantity -= order.leaves;
-        if (order.guarded) {
+    void remove(final int order) {
+        remove(levelOf(order), order);
+    }
+
+    /** As {@link #remove(int)}, for a caller that already has the order's level. */
+    void remove(final PriceLevel level, final int order) {
+        final long leaves = orders.leaves(order);
+        if (orders.isGuarded(order)) {
             guardedOrders--;
         }
-        if (level.unlink(order)) {
-            if (level == best) {
-                best = displaced == null ? worse(level) : displaced;
-                bestRank = best == null ? NONE : best.price ^ rankMask;
-            }
+        if (orders.display(order) != 0) {
+            level.hidden -= hidden(order);
+        }
+        unlink(level, order);
+        orders.level(order, NONE);
+        level.total -= leaves;
+        quantity -= leaves;
+        if (--level.orderCount == 0) {
             release(level);
         }
     }
 
     /** Reduces a resting order in place, taking from the hidden part first. */
-    void shrink(final T order, final long by) {
-        final PriceLevel level = order.level;
-        final long visible = order.visible();
-        level.hidden -= order.leaves - visible;
-        order.shrink(by);
-        withdrawn = visible - order.visible();
-        level.hidden += order.leaves - order.visible();
-        level.total -= by;
-        quantity -= by;
+    void shrink(final int order, final long by) {
+        final long visible = orders.visible(order);
+        final long stillVisible = Math.min(visible, orders.leaves(order) - by);
+        withdrawn = visible - stillVisible;
+        deduct(levelOf(order), order, by, withdrawn);
     }
 
-    /** Deducts a fill from the visible part of a resting order. */
-    void fill(final T order, final long by) {
-        order.fill(by);
-        order.level.total -= by;
-        quantity -= by;
+    /** Deducts a fill from the visible part of the first order. Returns true if that has filled and removed it. */
+    boolean fillFirst(final long by) {
+        final PriceLevel level = best;
+        final int order = level.first;
+        deduct(level, order, by, by);
+        if (orders.leaves(order) != 0) {
+            return false;
+        }
+        remove(level, order);
+        return true;
     }
 
     /** Deducts an auction fill from the visible quantity first, then from the hidden quantity. */
-    void fillAll(final T order, final long by) {
-        final PriceLevel level = order.level;
-        level.hidden -= order.leaves - order.visible();
-        order.fillAll(by);
-        level.hidden += order.leaves - order.visible();
-        level.total -= by;
-        quantity -= by;
+    void fillAll(final int order, final long by) {
+        deduct(levelOf(order), order, by, Math.min(by, orders.visible(order)));
     }
 
     /** Refills an iceberg and moves it to the back of its level's queue. */
-    void refill(final T order) {
-        final PriceLevel level = order.level;
-        level.unlink(order);
-        order.visible = Math.min(order.display, order.leaves);
-        level.append(order);
+    void refill(final int order) {
+        final PriceLevel level = levelOf(order);
+        level.hidden -= hidden(order);
+        orders.visible(order, Math.min(orders.display(order), orders.leaves(order)));
+        level.hidden += hidden(order);
+        unlink(level, order);
+        link(level, order);
     }
 
     /** Moves the cursor to the best level. Returns false if the side is empty. */
@@ -160,14 +170,8 @@ final class PriceLadder<T extends BookOrder> {
     }
 
     /** First order of the level at the cursor. */
-    T levelFirst() {
-        return first(cursor);
-    }
-
-    /** Returns the next order at the same level, or null if there is none. */
-    @SuppressWarnings("unchecked")
-    T behind(final T order) {
-        return (T) order.behind();
+    int levelFirst() {
+        return cursor.first;
     }
 
     /** Whether the best level is within a taker's price limit. */
@@ -226,19 +230,63 @@ final class PriceLadder<T extends BookOrder> {
         level.ladder = this;
         level.price = price;
         level.leaf = leaf;
-        displaced = null;
         leaf.add(trie.index(price), level);
+        if ((price ^ rankMask) < bestRank || best == null) {
+            best = level;
+            bestRank = price ^ rankMask;
+        }
         return level;
     }
 
     private void release(final PriceLevel level) {
+        if (level == best) {
+            best = worse(level);
+            bestRank = best == null ? NO_RANK : best.price ^ rankMask;
+        }
         trie.remove(level.leaf, level.price);
         pools.release(level);
-        displaced = null;
     }
 
-    @SuppressWarnings("unchecked")
-    private T first(final PriceLevel level) {
-        return (T) level.next;
+    private PriceLevel levelOf(final int order) {
+        return pools.level(orders.level(order));
+    }
+
+    private long hidden(final int order) {
+        return orders.leaves(order) - orders.visible(order);
+    }
+
+    private void deduct(final PriceLevel level, final int order, final long by, final long ofVisible) {
+        if (orders.display(order) != 0) {
+            orders.visible(order, orders.visible(order) - ofVisible);
+            level.hidden -= by - ofVisible;
+        }
+        orders.leaves(order, orders.leaves(order) - by);
+        level.total -= by;
+        quantity -= by;
+    }
+
+    private void link(final PriceLevel level, final int order) {
+        final int last = level.last;
+        orders.previous(order, last);
+        orders.next(order, NONE);
+        orders.next(last, order);
+        level.last = order;
+        if (last == NONE) {
+            level.first = order;
+        }
+    }
+
+    private void unlink(final PriceLevel level, final int order) {
+        final int ahead = orders.previous(order);
+        final int behind = orders.next(order);
+        orders.next(ahead, behind);
+        orders.previous(behind, ahead);
+        level.first = ifNone(ahead, behind, level.first);
+        level.last = ifNone(behind, ahead, level.last);
+    }
+
+    /** Chooses without a branch, because whether an order is at an end of its queue cannot be predicted. */
+    private static int ifNone(final int order, final int then, final int otherwise) {
+        return otherwise ^ (otherwise ^ then) & order - 1 >> Integer.SIZE - 1;
     }
 }

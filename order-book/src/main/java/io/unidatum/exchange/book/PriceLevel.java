@@ -1,8 +1,11 @@
 package io.unidatum.exchange.book;
 
 /** The orders on one side at one price, in arrival order. Only the owning book modifies a level. */
-public final class PriceLevel extends QueueNode implements BookLevel {
-    PriceLadder<?> ladder;
+public final class PriceLevel implements BookLevel {
+    /** Identifies the level among those of its {@link BookPools}. */
+    final int number;
+
+    PriceLadder ladder;
     TrieLeaf leaf;
     PriceLevel nextInPool;
     long price;
@@ -11,10 +14,11 @@ public final class PriceLevel extends QueueNode implements BookLevel {
 
     long hidden;
     int orderCount;
+    int first;
+    int last;
 
-    PriceLevel() {
-        previous = this;
-        next = this;
+    PriceLevel(final int number) {
+        this.number = number;
     }
 
     @Override
@@ -37,9 +41,14 @@ public final class PriceLevel extends QueueNode implements BookLevel {
         return orderCount;
     }
 
-    /** The order that trades first, never null while the level is in a book. */
+    /** The index of the order that trades first, in a level of an {@link IndexedBook}. */
+    public int firstIndex() {
+        return first;
+    }
+
+    /** The order that trades first, in a level of a {@link MatchingBook}. Never null while the level is in the book. */
     public BookOrder first() {
-        return (BookOrder) next;
+        return ((ObjectOrders<?>) ladder.orders()).get(first);
     }
 
     /**
@@ -48,36 +57,6 @@ public final class PriceLevel extends QueueNode implements BookLevel {
      * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
     public long touch() {
-        return previous.next == this ? total : 0;
-    }
-
-    void append(final BookOrder order) {
-        final QueueNode last = previous;
-        order.level = this;
-        order.previous = last;
-        order.next = this;
-        last.next = order;
-        previous = order;
-        total += order.leaves;
-        orderCount++;
-        if (order.display != 0) {
-            order.visible = Math.min(order.visible, order.leaves);
-            hidden += order.leaves - order.visible;
-        }
-    }
-
-    /** Unlinks an order. Returns true if the level is now empty, that is, if both neighbours were the sentinel. */
-    boolean unlink(final BookOrder order) {
-        final QueueNode before = order.previous;
-        final QueueNode after = order.next;
-        before.next = after;
-        after.previous = before;
-        order.level = null;
-        total -= order.leaves;
-        orderCount--;
-        if (order.display != 0) {
-            hidden -= order.leaves - order.visible;
-        }
-        return before == after;
+        return ladder.orders().next(last);
     }
 }

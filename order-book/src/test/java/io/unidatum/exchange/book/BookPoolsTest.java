@@ -20,59 +20,69 @@ class BookPoolsTest {
     void shouldKeepPricesInOrderWhileNodesGrowShrinkAndChangeLadders() {
         Property.tries(60).check(integers(0, 100_000).list(0, 800), steps -> {
             final BookPools shared = new BookPools(2);
-            final List<PriceLadder<BookOrder>> ladders =
-                    List.of(new PriceLadder<>(BookSide.SELL, shared), new PriceLadder<>(BookSide.BUY, shared));
+            final List<BookSide> sides = List.of(BookSide.SELL, BookSide.BUY);
+            final List<MatchingBook<BookOrder>> books = List.of(book(shared), book(shared));
             final List<Map<Long, BookOrder>> expected =
                     List.of(new TreeMap<>(), new TreeMap<>(Comparator.<Long>reverseOrder()));
             for (final int step : steps) {
-                final PriceLadder<BookOrder> ladder = ladders.get(step % 2);
+                final MatchingBook<BookOrder> book = books.get(step % 2);
+                final BookSide side = sides.get(step % 2);
                 final Map<Long, BookOrder> orders = expected.get(step % 2);
                 // Use 13 prices under each of three trie nodes, so that the nodes repeatedly switch between the packed
                 // and dense layouts.
                 final long price = (3L + step % 13 * 5) << step % 3 * 6;
                 if (orders.containsKey(price)) {
-                    ladder.remove(orders.remove(price));
-                    assertThat(ladder.level(price)).isNull();
+                    book.remove(orders.remove(price));
+                    assertThat(book.level(side, price)).isNull();
                 } else {
-                    orders.put(price, rest(ladder, price));
+                    orders.put(price, rest(book, side, price));
                 }
-                assertThat(firstOrders(ladder)).isEqualTo(List.copyOf(orders.values()));
+                assertThat(firstOrders(book, side)).isEqualTo(List.copyOf(orders.values()));
             }
         });
     }
 
     @Test
     void shouldKeepANodeDenseOnlyWhileItHasManyPrices() {
-        final PriceLadder<BookOrder> ladder = new PriceLadder<>(BookSide.SELL, pools);
-        final TrieLeaf leaf = rest(ladder, 1).level.leaf;
+        final MatchingBook<BookOrder> book = book(pools);
+        final TrieLeaf leaf = levelAt(book, 1).leaf;
         assertThat(leaf.isDense()).isFalse();
-        final List<BookOrder> more =
-                LongStream.range(2, 20).mapToObj(price -> rest(ladder, price)).toList();
+        final List<BookOrder> more = LongStream.range(2, 20)
+                .mapToObj(price -> rest(book, BookSide.SELL, price))
+                .toList();
         assertThat(leaf.isDense()).isTrue();
-        more.forEach(ladder::remove);
+        more.forEach(book::remove);
         assertThat(leaf.isDense()).isFalse();
     }
 
     @Test
     void shouldReuseWhatAnotherLadderHasReleased() {
-        final PriceLadder<BookOrder> ladder = new PriceLadder<>(BookSide.SELL, pools);
-        final BookOrder order = rest(ladder, 100);
-        final PriceLevel level = order.level;
-        ladder.remove(order);
-        assertThat(rest(new PriceLadder<>(BookSide.SELL, pools), 100).level).isSameAs(level);
-        assertThat(rest(ladder, 100).level).isNotSameAs(level);
+        final MatchingBook<BookOrder> book = book(pools);
+        final PriceLevel level = levelAt(book, 100);
+        book.remove(level.first());
+        assertThat(levelAt(book(pools), 100)).isSameAs(level);
+        assertThat(levelAt(book, 100)).isNotSameAs(level);
     }
 
-    private static BookOrder rest(final PriceLadder<BookOrder> ladder, final long price) {
+    private static MatchingBook<BookOrder> book(final BookPools pools) {
+        return new MatchingBook<>((maker, taker, price, quantity) -> {}, pools);
+    }
+
+    private static PriceLevel levelAt(final MatchingBook<BookOrder> book, final long price) {
+        rest(book, BookSide.SELL, price);
+        return book.level(BookSide.SELL, price);
+    }
+
+    private static BookOrder rest(final MatchingBook<BookOrder> book, final BookSide side, final long price) {
         final BookOrder order = new BookOrder();
-        order.open(BookSide.SELL, price, 1, 1);
-        ladder.append(order);
+        order.open(side, price, 1, 1);
+        book.rest(order);
         return order;
     }
 
-    private static List<BookOrder> firstOrders(final PriceLadder<BookOrder> ladder) {
+    private static List<BookOrder> firstOrders(final MatchingBook<BookOrder> book, final BookSide side) {
         final List<BookOrder> orders = new ArrayList<>();
-        for (PriceLevel level = ladder.best(); level != null; level = ladder.worse(level)) {
+        for (PriceLevel level = book.best(side); level != null; level = book.worse(side, level)) {
             orders.add(level.first());
         }
         return orders;
