@@ -29,8 +29,6 @@ import io.unidatum.exchange.engine.matching.FirmVolumes;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.matching.TradeSettlement;
 import io.unidatum.exchange.engine.matching.TriggerCascade;
-import io.unidatum.exchange.engine.prefetch.ExpectedCommands;
-import io.unidatum.exchange.engine.prefetch.Lookahead;
 import io.unidatum.exchange.engine.snapshot.KeyedSnapshotSink;
 import io.unidatum.exchange.engine.snapshot.SnapshotCapture;
 import io.unidatum.exchange.engine.snapshot.SnapshotReader;
@@ -78,7 +76,7 @@ public final class ExchangeStateMachine {
     private final CommandClearance clearance;
     private final CommandExecutor executor;
     private final GroupExecutor groups;
-    private final Lookahead lookahead;
+
     private final DueWork dueWork;
     private final TriggerCascade cascade;
     private final BatchReader batch;
@@ -86,8 +84,6 @@ public final class ExchangeStateMachine {
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
     private final RecordStateHashHandler stateHashRecorder;
-    /** The number of prefetched commands that have not been executed yet. */
-    private int preparedCommands;
 
     /** Creates an empty exchange with a fixed hash key and no signature checks, for tests and tools. */
     public ExchangeStateMachine(final JournalSink journal) {
@@ -110,12 +106,12 @@ public final class ExchangeStateMachine {
         state.onProgress = () -> journal.onProgress(state.time);
         framer = new JournalFramer(journal);
         final OriginWriter origin = new OriginWriter(command);
-        final OrderEvents orderEvents = new OrderEvents(framer, origin);
-        final SpecialOrderEvents specialEvents = new SpecialOrderEvents(framer, origin);
-        final FirmEvents firmEvents = new FirmEvents(framer, origin);
+        final OrderEvents orderEvents = new OrderEvents(state, framer, origin);
+        final SpecialOrderEvents specialEvents = new SpecialOrderEvents(state, framer, origin);
+        final FirmEvents firmEvents = new FirmEvents(state, framer, origin);
         final OrderExecution execution = new OrderExecution(state, orderEvents, specialEvents, firmEvents);
         final TradeSettlement settlement = new TradeSettlement(
-                state, new TradeEvents(framer), specialEvents, execution, new FirmVolumes(state, firmEvents));
+                state, new TradeEvents(state, framer), specialEvents, execution, new FirmVolumes(state, firmEvents));
         cascade = execution.cascade();
         snapshotWriter = new SnapshotWriter(state, framer);
         stateHashRecorder = new RecordStateHashHandler(state, snapshotWriter, new AdminEvents(framer, origin));
@@ -125,10 +121,9 @@ public final class ExchangeStateMachine {
         access = new AccessPolicy(state, router, senders);
         clearance = new CommandClearance(state, framer, origin, router.dueWork(), execution);
         executor = new CommandExecutor(
-                state, framer, router, access, clearance, cascade, new SpendingEvents(framer, origin));
-        lookahead = new Lookahead(state);
-        groups = new GroupExecutor(
-                state, framer, executor, lookahead, new GroupResponse(responses.buffer()), command, outcome);
+                state, framer, router, access, clearance, cascade, new SpendingEvents(state, framer, origin));
+
+        groups = new GroupExecutor(state, framer, executor, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
         batch = new BatchReader(state, router);
         balances = new BalancesPageWriter(state);
@@ -164,8 +159,7 @@ public final class ExchangeStateMachine {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        final boolean isPrepared = preparedCommands > 0;
-        preparedCommands = Math.max(0, preparedCommands - 1);
+
         final long now = advance(timestampNs);
         responses.clear();
         command.session(clusterSessionId, principal);
@@ -173,10 +167,7 @@ public final class ExchangeStateMachine {
             return groups.execute(buffer, offset, length);
         }
         final DirectBuffer message = copy.of(buffer, offset, length);
-        if (!isPrepared) {
-            lookahead.add(message.byteArray(), 0, length);
-            lookahead.read();
-        }
+
         return process(now, message, 0, length);
     }
 
@@ -259,10 +250,7 @@ public final class ExchangeStateMachine {
         }
         int responseLength = 0;
         for (int i = batch.count(); i > 0; i--) {
-            if ((batch.count() - i) % ExpectedCommands.SIZE == 0) {
-                batch.expect(lookahead, i);
-                lookahead.read();
-            }
+
             final int offset = batch.offset();
             final int length = batch.next();
             responseLength = process(now, batch.buffer(), offset, length);
@@ -345,24 +333,6 @@ public final class ExchangeStateMachine {
         framer.begin(timestampNs, state.encodingVersion);
         router.prolong(gapNs);
         framer.end();
-    }
-
-    /**
-     * Adds a command to the group that is expected next. This is only a prefetch hint: the bytes may be invalid, and a
-     * wrong hint affects only speed. Commands execute faster if the host passes a whole group to this method, including
-     * the first command, then calls {@link #prepare}, and then executes them. Never throws.
-     *
-     * @param buffer contains the command; it is not accessed after this call.
-     * @param length the length of the command in bytes.
-     * @return whether the group has room for another command. Commands beyond its capacity are ignored.
-     */
-    public boolean expect(final DirectBuffer buffer, final int offset, final int length) {
-        return lookahead.add(buffer, offset, length);
-    }
-
-    /** Prefetches the data that the expected commands will need into the CPU cache. */
-    public void prepare() {
-        preparedCommands = lookahead.read();
     }
 
     /**
@@ -543,11 +513,6 @@ public final class ExchangeStateMachine {
     /** Exposed for tests of the authorisation rules. */
     public CommandRouter router() {
         return router;
-    }
-
-    /** For tests of prefetching. */
-    public Lookahead lookahead() {
-        return lookahead;
     }
 
     /** For tests, which check the state after every command. */

@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -26,12 +25,14 @@ public final class BalancesPageWriter {
     private final BalancesEncoder response = new BalancesEncoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ExchangeState state;
+    private final AccountRegistry accounts;
     private int end;
     private int entries;
     private long nextCursor;
 
     public BalancesPageWriter(final ExchangeState state) {
         this.state = state;
+        this.accounts = state.accounts;
     }
 
     /**
@@ -64,25 +65,25 @@ public final class BalancesPageWriter {
         entries = 0;
         end = begin;
         while (end < begin + max) {
-            final int more = accounts.at(end).balanceCount();
+            final int more = state.balances.count(accounts.at(end));
             if (entries > 0 && entries + more > EngineLimits.MAX_BALANCES_PER_PAGE) {
                 break;
             }
             entries += more;
             end++;
         }
-        nextCursor = end < accounts.size() ? accounts.at(end).id : 0;
+        nextCursor = end < accounts.size() ? state.accounts.id(accounts.at(end)) : 0;
     }
 
-    private void write(final Account account, final BalancesEncoder.EntriesEncoder group) {
-        int remaining = account.balanceCount();
+    private void write(final int account, final BalancesEncoder.EntriesEncoder group) {
+        int remaining = state.balances.count(account);
         for (int i = 0; remaining > 0; i++) {
             final Asset asset = state.assets.at(i);
-            final long available = account.available(asset);
-            final long held = account.held(asset);
+            final long available = state.balances.available(account, asset);
+            final long held = state.balances.held(account, asset);
             if ((available | held) != 0) {
                 group.next()
-                        .account(account.id)
+                        .account(state.accounts.id(account))
                         .assetId(asset.id)
                         .available(available)
                         .held(held);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.prefetch.Lookahead;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
@@ -67,17 +66,6 @@ public final class BatchReader {
     /** The offset of the next command's SBE header. */
     public int offset() {
         return offset;
-    }
-
-    /** Passes as many upcoming commands to the lookahead as it accepts, without advancing the reader. */
-    public void expect(final Lookahead lookahead, final int commands) {
-        final int start = offset;
-        boolean hasRoom = true;
-        for (int i = 0; i < commands && hasRoom; i++) {
-            final int at = offset;
-            hasRoom = lookahead.add(buffer.byteArray(), at, next());
-        }
-        offset = start;
     }
 
     /** Skips the next command and returns its length, header included. */

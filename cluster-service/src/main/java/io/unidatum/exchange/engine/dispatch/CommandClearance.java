@@ -1,12 +1,13 @@
 package io.unidatum.exchange.engine.dispatch;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.OriginWriter;
 import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.handler.orders.CommandReach;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.OrderExecution;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 
@@ -39,7 +40,7 @@ public final class CommandClearance {
         this.dueWork = dueWork;
         this.execution = execution;
         this.reach = new CommandReach(state, execution.overdueRemoval());
-        this.spendingEvents = new SpendingEvents(framer, origin);
+        this.spendingEvents = new SpendingEvents(state, framer, origin);
     }
 
     /** Prepares for a command that is well formed and authorised. */
@@ -50,14 +51,14 @@ public final class CommandClearance {
     }
 
     private void clear(final Command command) {
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return;
         }
         origin.command(none);
         framer.begin(command.now(), state.encodingVersion);
         dueWork.applyTo(account, command.now());
-        if (account.openOrders <= state.overdue.searchLimit) {
+        if (state.accounts.openOrders(account) <= state.overdue.searchLimit) {
             execution.overdueRemoval().clear(account);
         }
         reach.clear(command, account);

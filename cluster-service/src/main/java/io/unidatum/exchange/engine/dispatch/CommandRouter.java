@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.dispatch;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
@@ -64,7 +66,6 @@ import io.unidatum.exchange.engine.matching.MassCancellation;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.matching.TradeSettlement;
 import io.unidatum.exchange.engine.snapshot.SnapshotWriter;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.protocol.CommandRules;
@@ -149,22 +150,21 @@ public final class CommandRouter {
             final TradeSettlement settlement,
             final SnapshotWriter snapshotWriter) {
         this.state = state;
-        final AccountEvents accounts = new AccountEvents(framer, origin);
+        final AccountEvents accounts = new AccountEvents(state, framer, origin);
         final AdminEvents admin = new AdminEvents(framer, origin);
-        final ProtectionEvents protection = new ProtectionEvents(framer, origin);
+        final ProtectionEvents protection = new ProtectionEvents(state, framer, origin);
         final MarketEvents markets = new MarketEvents(framer, origin);
-        final WithdrawalEvents withdrawals = new WithdrawalEvents(framer, origin);
+        final WithdrawalEvents withdrawals = new WithdrawalEvents(state, framer, origin);
         final RetentionEvents retention = new RetentionEvents(framer, origin);
-        final FirmEvents firmEvents = new FirmEvents(framer, origin);
+        final FirmEvents firmEvents = new FirmEvents(state, framer, origin);
         final FirmHandlers firms = new FirmHandlers(state, accounts, firmEvents);
         final FeeHandlers fees = new FeeHandlers(state, admin, firmEvents);
-        final OrderFactory orders = new OrderFactory(state);
+        final OrderFactory factory = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
 
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
-        market = new MarketStatus(
-                state, markets, new CallAuction(markets, settlement, state, execution.entrants()), execution);
+        market = new MarketStatus(state, markets, new CallAuction(markets, state, execution.entrants()), execution);
         execution.market(market);
         bulkCancellation = new BulkCancellation(state, execution, cancellation, market);
         final MassCancelHandler massCancel = new MassCancelHandler(state, cancellation, bulkCancellation);
@@ -179,17 +179,17 @@ public final class CommandRouter {
                 (instrument, now) -> market.onDue(instrument),
                 new FirmVolumes(state, firmEvents)::review);
 
-        add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, orders, acceptance, execution));
+        add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, factory, acceptance, execution));
         add(new AmendOrderDecoder(), 1, GATEWAY, new AmendOrderHandler(state, orderEvents, execution));
         add(new CancelOrderDecoder(), 1, GATEWAY | OPERATOR, new CancelOrderHandler(state, execution));
-        add(new NewOcoDecoder(), 2, GATEWAY, new NewOcoHandler(state, orders, acceptance, execution));
+        add(new NewOcoDecoder(), 2, GATEWAY, new NewOcoHandler(state, factory, acceptance, execution));
         add(
                 new MassQuoteDecoder(),
                 2,
                 GATEWAY,
-                new MassQuoteHandler(state, framer, orders, acceptance, orderEvents, execution));
-        add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, orders, acceptance, execution));
-        add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, orders, acceptance, execution));
+                new MassQuoteHandler(state, framer, factory, acceptance, orderEvents, execution));
+        add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, factory, acceptance, execution));
+        add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, factory, acceptance, execution));
         add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, massCancel);
         add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
         add(new OpenSenderDecoder(), EncodingVersions.GROUPS, GATEWAY, new OpenSenderHandler(state));
@@ -202,7 +202,8 @@ public final class CommandRouter {
         add(new SetSubAccountDecoder(), 8, GATEWAY | OPERATOR, firms::setSubAccount);
 
         add(new CreateAccountDecoder(), 1, OPERATOR | ACCOUNTS, new CreateAccountHandler(state, accounts));
-        final SetSpendingLimitHandler limits = new SetSpendingLimitHandler(state, new SpendingEvents(framer, origin));
+        final SetSpendingLimitHandler limits =
+                new SetSpendingLimitHandler(state, new SpendingEvents(state, framer, origin));
         add(new SetApiKeyDecoder(), 1, OPERATOR | ACCOUNTS, new SetApiKeyHandler(state, accounts, limits));
         add(new SetSpendingLimitDecoder(), 7, OPERATOR | ACCOUNTS, limits);
         add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts));
@@ -359,13 +360,13 @@ public final class CommandRouter {
                 || command.reducesRisk()) {
             return false;
         }
-        final Account account = state.accounts.get(command.account());
-        return account != null && state.connections.get(account, command.connectionId()) == null;
+        final int account = state.accounts.get(command.account());
+        return account != NO_ACCOUNT && state.connections.get(account, command.connectionId()) == null;
     }
 
     private long masterOf(final Command command) {
-        final Account account = state.accounts.get(command.account());
-        return account == null ? command.account() : account.master.id;
+        final int account = state.accounts.get(command.account());
+        return account == NO_ACCOUNT ? command.account() : state.accounts.id(state.accounts.master(account));
     }
 
     /** Registers a command that is available from the given encoding version; see {@link #isDormant}. */

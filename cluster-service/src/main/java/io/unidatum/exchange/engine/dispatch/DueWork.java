@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.dispatch;
 
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.DeadManTimer;
 import io.unidatum.exchange.engine.state.DeadlineHeap;
 import io.unidatum.exchange.engine.state.Deadlines;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -31,7 +31,7 @@ public final class DueWork {
     private final Deadlines deadlines;
     private final SnapshotBarrier barrier;
     private final Action<Expiries> orderExpiry;
-    private final Action<Account> deadManTimer;
+    private final Action<DeadManTimer> deadManTimer;
     private final Action<WatchedConnection> connectionGrace;
     private final Action<Instrument> instrumentStatus;
     private final Action<FirmVolume> tierReview;
@@ -39,7 +39,7 @@ public final class DueWork {
     public DueWork(
             final ExchangeState state,
             final Action<Expiries> orderExpiry,
-            final Action<Account> deadManTimer,
+            final Action<DeadManTimer> deadManTimer,
             final Action<WatchedConnection> connectionGrace,
             final Action<Instrument> instrumentStatus,
             final Action<FirmVolume> tierReview) {
@@ -69,14 +69,14 @@ public final class DueWork {
     }
 
     /** Fires an account's overdue timers, so that its next command can neither revive them nor fall victim to them. */
-    void applyTo(final Account account, final long now) {
+    void applyTo(final int account, final long now) {
         if (state.overdue.hasDueFirmTimer(account)) {
-            fire(deadlines.deadManTimers, deadManTimer, account.master, now);
+            fire(deadlines.deadManTimers, deadManTimer, state.deadManTimers.of(state.accounts.master(account)), now);
         }
         if (state.overdue.hasDueTimer(account)) {
-            fire(deadlines.deadManTimers, deadManTimer, account, now);
+            fire(deadlines.deadManTimers, deadManTimer, state.deadManTimers.of(account), now);
         }
-        WatchedConnection connection = account.firstConnection;
+        WatchedConnection connection = state.details.firstConnection(account);
         while (connection != null) {
             final WatchedConnection next = connection.next;
             if (state.overdue.isDue(connection)) {

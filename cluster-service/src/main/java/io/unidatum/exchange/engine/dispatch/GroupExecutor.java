@@ -2,8 +2,6 @@ package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.prefetch.ExpectedCommands;
-import io.unidatum.exchange.engine.prefetch.Lookahead;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.Sender;
@@ -29,7 +27,7 @@ public final class GroupExecutor {
     private final ExchangeState state;
     private final JournalFramer framer;
     private final CommandExecutor executor;
-    private final Lookahead lookahead;
+
     private final GroupResponse response;
     private final Command command;
     private final Outcome outcome;
@@ -39,14 +37,13 @@ public final class GroupExecutor {
             final ExchangeState state,
             final JournalFramer framer,
             final CommandExecutor executor,
-            final Lookahead lookahead,
             final GroupResponse response,
             final Command command,
             final Outcome outcome) {
         this.state = state;
         this.framer = framer;
         this.executor = executor;
-        this.lookahead = lookahead;
+
         this.response = response;
         this.command = command;
         this.outcome = outcome;
@@ -105,11 +102,7 @@ public final class GroupExecutor {
         response.begin(sender.epoch, firstNumber, state.time, RejectReason.NONE);
         framer.beginGroup();
         for (int i = 0; i < count; i++) {
-            if (i % ExpectedCommands.SIZE == 0) {
-                final int end = Math.min(count, i + ExpectedCommands.SIZE);
-                lookahead.readWindow(sender, firstNumber + i, end - i);
-                prefetch(i, end);
-            }
+
             final boolean hasOutcome = executeOne(sender, firstNumber + i, i);
             if (isResponding) {
                 response.add(command, outcome, !hasOutcome);
@@ -135,14 +128,6 @@ public final class GroupExecutor {
         }
         sender.remember(number, outcome);
         return true;
-    }
-
-    private void prefetch(final int from, final int to) {
-        final byte[] bytes = commands.buffer().byteArray();
-        for (int i = from; i < to; i++) {
-            lookahead.add(bytes, commands.offset(i), commands.length(i));
-        }
-        lookahead.read();
     }
 
     private int refuse(final RejectReason reason) {

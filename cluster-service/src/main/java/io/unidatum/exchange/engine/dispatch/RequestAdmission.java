@@ -1,8 +1,9 @@
 package io.unidatum.exchange.engine.dispatch;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.Capacity;
@@ -116,8 +117,8 @@ final class RequestAdmission {
 
     /** The id of the master of the command's account; 0 if the account is unknown. */
     long firmOf(final Command command) {
-        final Account account = state.accounts.get(command.account());
-        return account == null ? 0 : account.master.id;
+        final int account = state.accounts.get(command.account());
+        return account == NO_ACCOUNT ? 0 : state.accounts.id(state.accounts.master(account));
     }
 
     /**

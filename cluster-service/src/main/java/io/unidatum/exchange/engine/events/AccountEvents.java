@@ -4,9 +4,11 @@ import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Permissions;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -17,6 +19,8 @@ import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 
 /** Writes events for changes to accounts and API keys, and for balance changes that are not caused by trading. */
 public final class AccountEvents {
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -24,25 +28,27 @@ public final class AccountEvents {
     private final ApiKeyChangedEncoder apiKeyChanged = new ApiKeyChangedEncoder();
     private final BalanceChangedEncoder balanceChanged = new BalanceChangedEncoder();
 
-    public AccountEvents(final JournalFramer framer, final OriginWriter origin) {
+    public AccountEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
 
-    public void accountChanged(final Account account, final FixedText reason) {
+    public void accountChanged(final int account, final FixedText reason) {
         accountChanged
                 .wrapAndApplyHeader(framer.buffer(), framer.next(AccountChangedEncoder.BLOCK_LENGTH), header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
-                .status(account.blocked ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
-                .feeTier((short) account.feeTier)
-                .maxOpenOrders(account.maxOpenOrders)
-                .maxOrdersPerSecond(account.maxOrdersPerSecond);
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
+                .status(accounts.isBlockedItself(account) ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
+                .feeTier((short) accounts.feeTier(account))
+                .maxOpenOrders(accounts.maxOpenOrders(account))
+                .maxOrdersPerSecond(accounts.maxOrdersPerSecond(account));
         origin.write(accountChanged.origin());
         reason.write(accountChanged.buffer(), accountChanged.offset() + AccountChangedEncoder.reasonEncodingOffset());
     }
 
-    public void apiKeyChanged(final Account account, final ApiKeys.ApiKey key) {
+    public void apiKeyChanged(final int account, final ApiKeys.ApiKey key) {
         apiKeyChanged
                 .wrapAndApplyHeader(
                         framer.buffer(),
@@ -50,8 +56,8 @@ public final class AccountEvents {
                                 ? framer.next(ApiKeyChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_3)
                                 : framer.next(ApiKeyChangedEncoder.expireTimeEncodingOffset()),
                         header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
                 .apiKeyId(key.id())
                 .generation(key.generation())
                 .enabled(key.enabled() ? BooleanType.TRUE : BooleanType.FALSE);
@@ -72,17 +78,17 @@ public final class AccountEvents {
     }
 
     /** Writes the debit, then the credit. */
-    public void transferred(final Account from, final Account to, final Asset asset, final long amount) {
+    public void transferred(final int from, final int to, final Asset asset, final long amount) {
         final long id = framer.lastSequence() + 1;
         balanceChanged(from, asset, BalanceChangeKind.TRANSFER, -amount, Bytes32.ZERO, FixedText.EMPTY);
-        balanceChanged.counterAccount(to.id).transferId(id);
+        balanceChanged.counterAccount(accounts.id(to)).transferId(id);
         balanceChanged(to, asset, BalanceChangeKind.TRANSFER, amount, Bytes32.ZERO, FixedText.EMPTY);
-        balanceChanged.counterAccount(from.id).transferId(id);
+        balanceChanged.counterAccount(accounts.id(from)).transferId(id);
     }
 
     /** Writes a balance change. Adjustments have a zero deposit id, and deposits have an empty reason. */
     public void balanceChanged(
-            final Account account,
+            final int account,
             final Asset asset,
             final BalanceChangeKind kind,
             final long amount,
@@ -93,13 +99,13 @@ public final class AccountEvents {
                 : framer.next(BalanceChangedEncoder.counterAccountEncodingOffset());
         balanceChanged
                 .wrapAndApplyHeader(framer.buffer(), at, header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
                 .assetId(asset.id)
                 .kind(kind)
                 .amount(amount)
-                .available(account.available(asset))
-                .held(account.held(asset));
+                .available(balances.available(account, asset))
+                .held(balances.held(account, asset));
         balanceChanged
                 .depositId()
                 .w0(depositId.w0())

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountDetails;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.MakerProtection;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -14,6 +16,8 @@ import io.unidatum.exchange.sbe.event.VolumeTierChangedEncoder;
 
 /** Writes events for sub-accounts, the fee schedule and market-maker protection. */
 public final class FirmEvents {
+    private final AccountRegistry accounts;
+    private final AccountDetails details;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -23,18 +27,21 @@ public final class FirmEvents {
     private final FeeTierEarnedEncoder tierEarned = new FeeTierEarnedEncoder();
     private final MakerProtectionChangedEncoder protectionChanged = new MakerProtectionChangedEncoder();
 
-    public FirmEvents(final JournalFramer framer, final OriginWriter origin) {
+    public FirmEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.accounts = state.accounts;
+        this.details = state.details;
         this.framer = framer;
         this.origin = origin;
     }
 
-    public void subAccountChanged(final Account account) {
+    public void subAccountChanged(final int account) {
         subAccount
                 .wrapAndApplyHeader(framer.buffer(), next(SubAccountChangedEncoder.BLOCK_LENGTH), header)
-                .account(account.id)
-                .masterAccount(account.master.id);
+                .account(accounts.id(account))
+                .masterAccount(accounts.id(accounts.master(account)));
         origin.write(subAccount.origin());
-        account.name.write(subAccount.buffer(), subAccount.offset() + SubAccountChangedEncoder.nameEncodingOffset());
+        details.name(account)
+                .write(subAccount.buffer(), subAccount.offset() + SubAccountChangedEncoder.nameEncodingOffset());
     }
 
     public void volumeTierChanged(final short tier, final int assetId, final long minVolume) {
@@ -58,19 +65,19 @@ public final class FirmEvents {
         origin.write(marketFees.origin());
     }
 
-    public void tierEarned(final Account master, final long volume) {
+    public void tierEarned(final int master, final long volume) {
         tierEarned
                 .wrapAndApplyHeader(framer.buffer(), next(FeeTierEarnedEncoder.BLOCK_LENGTH), header)
-                .account(master.id)
+                .account(accounts.id(master))
                 .volume(volume)
-                .feeTier((short) master.earnedTier);
+                .feeTier((short) accounts.earnedTier(master));
     }
 
     public void protectionChanged(final MakerProtection protection) {
         protectionChanged
                 .wrapAndApplyHeader(framer.buffer(), next(MakerProtectionChangedEncoder.BLOCK_LENGTH), header)
-                .account(protection.account.id)
-                .accountSequence(protection.account.nextSequence())
+                .account(accounts.id(protection.account))
+                .accountSequence(accounts.nextSequence(protection.account))
                 .quantity(protection.quantity)
                 .windowNs(protection.windowNs)
                 .freezeNs(protection.freezeNs)

@@ -1,10 +1,17 @@
 package io.unidatum.exchange.engine.events;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.OrderReducedEncoder;
@@ -14,92 +21,109 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
 
 /** Writes the events of advanced orders, such as stops and icebergs. Each is written after the state change. */
 public final class SpecialOrderEvents {
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
+    private final ClientOrderId clientListId = new ClientOrderId();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final OrderTermsEncoder terms = new OrderTermsEncoder();
+    private final OrderTermsEncoder orderTerms = new OrderTermsEncoder();
     private final OrderTriggeredEncoder triggered = new OrderTriggeredEncoder();
     private final OrderRefilledEncoder refilled = new OrderRefilledEncoder();
     private final OrderReducedEncoder reduced = new OrderReducedEncoder();
 
-    public SpecialOrderEvents(final JournalFramer framer, final OriginWriter origin) {
+    public SpecialOrderEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes OrderTerms if the order has attributes that OrderAccepted does not carry. */
-    public void terms(final EngineOrder order) {
-        final long linkedOrderId = order.linked == null ? 0 : order.linked.id;
-        if ((order.stopTicks | order.display() | order.expireTime | order.quoteAmount | linkedOrderId) == 0
-                && order.list == null) {
+    public void terms(final int order) {
+        final long linkedOrderId = terms.linked(order) == NO_ORDER ? 0 : orders.id(terms.linked(order));
+        if ((terms.stopTicks(order)
+                                | orders.display(order)
+                                | terms.expireTime(order)
+                                | terms.quoteAmount(order)
+                                | linkedOrderId)
+                        == 0
+                && !lists.contains(order)) {
             return;
         }
-        final Instrument instrument = order.instrument;
-        final int at = order.list == null
+        final Instrument instrument = orders.instrument(order);
+        final int at = !lists.contains(order)
                 ? next(OrderTermsEncoder.listIdEncodingOffset())
                 : framer.next(OrderTermsEncoder.BLOCK_LENGTH, JournalFramer.VERSION_4);
-        terms.wrapAndApplyHeader(framer.buffer(), at, header)
-                .orderId(order.id)
-                .account(order.account.id)
-                .accountSequence(order.account.nextSequence())
-                .stopPrice(instrument.price(order.stopTicks))
-                .displayQuantity(instrument.quantity(order.display()))
-                .expireTime(order.expireTime)
-                .quoteAmount(order.quoteAmount)
-                .trailingOffset(order.trailingOffset)
+        orderTerms
+                .wrapAndApplyHeader(framer.buffer(), at, header)
+                .orderId(orders.id(order))
+                .account(accounts.id(orders.account(order)))
+                .accountSequence(accounts.nextSequence(orders.account(order)))
+                .stopPrice(instrument.price(terms.stopTicks(order)))
+                .displayQuantity(instrument.quantity(orders.display(order)))
+                .expireTime(terms.expireTime(order))
+                .quoteAmount(terms.quoteAmount(order))
+                .trailingOffset(terms.trailingOffset(order))
                 .linkedOrderId(linkedOrderId)
-                .trailingRate(order.trailingRate);
-        if (order.list != null) {
-            terms.listId(order.list.listId).listType(order.list.type).listSize((short) order.list.size);
-            order.list.clientListId.write(
-                    framer.buffer(), terms.offset() + OrderTermsEncoder.clientListIdEncodingOffset());
+                .trailingRate(terms.trailingRate(order));
+        if (lists.contains(order)) {
+            orderTerms.listId(lists.listId(order)).listType(lists.type(order)).listSize((short) lists.size(order));
+            lists.clientListId(order, clientListId)
+                    .write(framer.buffer(), orderTerms.offset() + OrderTermsEncoder.clientListIdEncodingOffset());
         }
     }
 
-    public void triggered(final EngineOrder order) {
-        final Account account = order.account;
-        final Asset asset = order.heldAsset();
+    public void triggered(final int order) {
+        final int account = orders.account(order);
+        final Asset asset = orders.heldAsset(order);
         triggered
                 .wrapAndApplyHeader(framer.buffer(), next(OrderTriggeredEncoder.BLOCK_LENGTH), header)
-                .orderId(order.id)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
-                .stopPrice(order.instrument.price(order.stopTicks))
-                .price(order.protocolPrice())
-                .available(account.available(asset))
-                .held(account.held(asset))
-                .instrumentId(order.instrument.id)
-                .side(order.protocolSide());
+                .orderId(orders.id(order))
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
+                .stopPrice(orders.instrument(order).price(terms.stopTicks(order)))
+                .price(orders.protocolPrice(order))
+                .available(balances.available(account, asset))
+                .held(balances.held(account, asset))
+                .instrumentId(orders.instrument(order).id)
+                .side(orders.protocolSide(order));
     }
 
-    public void refilled(final EngineOrder order) {
+    public void refilled(final int order) {
         refilled.wrapAndApplyHeader(framer.buffer(), next(OrderRefilledEncoder.BLOCK_LENGTH), header)
-                .orderId(order.id)
-                .instrumentSequence(order.instrument.nextSequence())
-                .price(order.protocolPrice())
-                .quantity(order.instrument.quantity(order.visible()))
-                .instrumentId(order.instrument.id)
-                .side(order.protocolSide());
+                .orderId(orders.id(order))
+                .instrumentSequence(orders.instrument(order).nextSequence())
+                .price(orders.protocolPrice(order))
+                .quantity(orders.instrument(order).quantity(orders.visible(order)))
+                .instrumentId(orders.instrument(order).id)
+                .side(orders.protocolSide(order));
     }
 
     /** Writes the reduction of an order that stays open, after its hold has been updated. */
-    public void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
-        final Account account = order.account;
-        final Instrument instrument = order.instrument;
-        final Asset asset = order.heldAsset();
+    public void reduced(final int order, final CancelReason reason, final long lots, final long displayedLots) {
+        final int account = orders.account(order);
+        final Instrument instrument = orders.instrument(order);
+        final Asset asset = orders.heldAsset(order);
         reduced.wrapAndApplyHeader(framer.buffer(), next(OrderReducedEncoder.BLOCK_LENGTH), header)
-                .orderId(order.id)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
-                .instrumentSequence(order.isResting() ? instrument.nextSequence() : 0)
-                .price(order.protocolPrice())
+                .orderId(orders.id(order))
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
+                .instrumentSequence(orders.isResting(order) ? instrument.nextSequence() : 0)
+                .price(orders.protocolPrice(order))
                 .quantity(instrument.quantity(lots))
                 .displayedQuantity(instrument.quantity(displayedLots))
-                .leaves(order.leavesQuantity())
-                .available(account.available(asset))
-                .held(account.held(asset))
+                .leaves(orders.leavesQuantity(order))
+                .available(balances.available(account, asset))
+                .held(balances.held(account, asset))
                 .instrumentId(instrument.id)
-                .side(order.protocolSide())
+                .side(orders.protocolSide(order))
                 .reason(reason);
         origin.write(reduced.origin());
     }

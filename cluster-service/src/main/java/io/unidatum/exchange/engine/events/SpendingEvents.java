@@ -1,7 +1,8 @@
 package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.SpendingLimitRegistry;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
@@ -11,23 +12,25 @@ import io.unidatum.exchange.sbe.event.SpendingLimitChangedEncoder;
 
 /** Writes events for the spending limits of API keys. */
 public final class SpendingEvents implements SpendingLimitRegistry.Listener {
+    private final AccountRegistry accounts;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SpendingLimitChangedEncoder limitChanged = new SpendingLimitChangedEncoder();
     private final SpendingChangedEncoder changed = new SpendingChangedEncoder();
 
-    public SpendingEvents(final JournalFramer framer, final OriginWriter origin) {
+    public SpendingEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.accounts = state.accounts;
         this.framer = framer;
         this.origin = origin;
     }
 
     /** Writes a key's new limit. Null means that all of its limits were removed. */
-    public void limitChanged(final Account account, final long apiKeyId, final KeySpendingLimit limit) {
+    public void limitChanged(final int account, final long apiKeyId, final KeySpendingLimit limit) {
         limitChanged
                 .wrapAndApplyHeader(framer.buffer(), next(SpendingLimitChangedEncoder.BLOCK_LENGTH), header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
                 .apiKeyId(apiKeyId)
                 .amount(limit == null ? 0 : limit.amount)
                 .assetId(limit == null ? 0 : limit.asset.id)

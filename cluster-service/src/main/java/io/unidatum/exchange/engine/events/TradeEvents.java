@@ -5,9 +5,11 @@ import static io.unidatum.exchange.protocol.LittleEndian.putInt;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.TradeEncoder;
@@ -17,16 +19,22 @@ public final class TradeEvents {
     /** Length of the block in schema version 0. */
     private static final int TRADE_LENGTH_0 = TradeEncoder.kindEncodingOffset();
 
+    private final OrderRecords orders;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final JournalFramer framer;
 
-    public TradeEvents(final JournalFramer framer) {
+    public TradeEvents(final ExchangeState state, final JournalFramer framer) {
+        this.orders = state.orders;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.framer = framer;
     }
 
     public void trade(
             final long tradeId,
-            final EngineOrder maker,
-            final EngineOrder taker,
+            final int maker,
+            final int taker,
             final long price,
             final long quantity,
             final long notional,
@@ -34,13 +42,13 @@ public final class TradeEvents {
             final long takerFee,
             final boolean auction,
             final long volume) {
-        final Instrument instrument = maker.instrument;
-        final Account makerAccount = maker.account;
-        final Account takerAccount = taker.account;
-        final int makerBase = makerAccount.find(instrument.base);
-        final int makerQuote = makerAccount.find(instrument.quote);
-        final int takerBase = takerAccount.find(instrument.base);
-        final int takerQuote = takerAccount.find(instrument.quote);
+        final Instrument instrument = orders.instrument(maker);
+        final int makerAccount = orders.account(maker);
+        final int takerAccount = orders.account(taker);
+        final int makerBase = balances.find(makerAccount, instrument.base);
+        final int makerQuote = balances.find(makerAccount, instrument.quote);
+        final int takerBase = balances.find(takerAccount, instrument.base);
+        final int takerQuote = balances.find(takerAccount, instrument.quote);
         final int at = begin(auction, volume);
         final byte[] to = framer.bytes();
         putLong(to, at + TradeEncoder.tradeIdEncodingOffset(), tradeId);
@@ -48,26 +56,26 @@ public final class TradeEvents {
         putLong(to, at + TradeEncoder.priceEncodingOffset(), price);
         putLong(to, at + TradeEncoder.quantityEncodingOffset(), quantity);
         putLong(to, at + TradeEncoder.notionalEncodingOffset(), notional);
-        putLong(to, at + TradeEncoder.makerOrderIdEncodingOffset(), maker.id);
-        putLong(to, at + TradeEncoder.makerAccountEncodingOffset(), makerAccount.id);
-        putLong(to, at + TradeEncoder.makerAccountSequenceEncodingOffset(), makerAccount.nextSequence());
-        putLong(to, at + TradeEncoder.makerLeavesEncodingOffset(), instrument.quantity(maker.leaves()));
+        putLong(to, at + TradeEncoder.makerOrderIdEncodingOffset(), orders.id(maker));
+        putLong(to, at + TradeEncoder.makerAccountEncodingOffset(), accounts.id(makerAccount));
+        putLong(to, at + TradeEncoder.makerAccountSequenceEncodingOffset(), accounts.nextSequence(makerAccount));
+        putLong(to, at + TradeEncoder.makerLeavesEncodingOffset(), instrument.quantity(orders.leaves(maker)));
         putLong(to, at + TradeEncoder.makerFeeEncodingOffset(), makerFee);
-        putLong(to, at + TradeEncoder.makerBaseAvailableEncodingOffset(), makerAccount.availableAt(makerBase));
-        putLong(to, at + TradeEncoder.makerBaseHeldEncodingOffset(), makerAccount.heldAt(makerBase));
-        putLong(to, at + TradeEncoder.makerQuoteAvailableEncodingOffset(), makerAccount.availableAt(makerQuote));
-        putLong(to, at + TradeEncoder.makerQuoteHeldEncodingOffset(), makerAccount.heldAt(makerQuote));
-        putLong(to, at + TradeEncoder.takerOrderIdEncodingOffset(), taker.id);
-        putLong(to, at + TradeEncoder.takerAccountEncodingOffset(), takerAccount.id);
-        putLong(to, at + TradeEncoder.takerAccountSequenceEncodingOffset(), takerAccount.nextSequence());
-        putLong(to, at + TradeEncoder.takerLeavesEncodingOffset(), instrument.quantity(taker.leaves()));
+        putLong(to, at + TradeEncoder.makerBaseAvailableEncodingOffset(), balances.availableAt(makerBase));
+        putLong(to, at + TradeEncoder.makerBaseHeldEncodingOffset(), balances.heldAt(makerBase));
+        putLong(to, at + TradeEncoder.makerQuoteAvailableEncodingOffset(), balances.availableAt(makerQuote));
+        putLong(to, at + TradeEncoder.makerQuoteHeldEncodingOffset(), balances.heldAt(makerQuote));
+        putLong(to, at + TradeEncoder.takerOrderIdEncodingOffset(), orders.id(taker));
+        putLong(to, at + TradeEncoder.takerAccountEncodingOffset(), accounts.id(takerAccount));
+        putLong(to, at + TradeEncoder.takerAccountSequenceEncodingOffset(), accounts.nextSequence(takerAccount));
+        putLong(to, at + TradeEncoder.takerLeavesEncodingOffset(), instrument.quantity(orders.leaves(taker)));
         putLong(to, at + TradeEncoder.takerFeeEncodingOffset(), takerFee);
-        putLong(to, at + TradeEncoder.takerBaseAvailableEncodingOffset(), takerAccount.availableAt(takerBase));
-        putLong(to, at + TradeEncoder.takerBaseHeldEncodingOffset(), takerAccount.heldAt(takerBase));
-        putLong(to, at + TradeEncoder.takerQuoteAvailableEncodingOffset(), takerAccount.availableAt(takerQuote));
-        putLong(to, at + TradeEncoder.takerQuoteHeldEncodingOffset(), takerAccount.heldAt(takerQuote));
+        putLong(to, at + TradeEncoder.takerBaseAvailableEncodingOffset(), balances.availableAt(takerBase));
+        putLong(to, at + TradeEncoder.takerBaseHeldEncodingOffset(), balances.heldAt(takerBase));
+        putLong(to, at + TradeEncoder.takerQuoteAvailableEncodingOffset(), balances.availableAt(takerQuote));
+        putLong(to, at + TradeEncoder.takerQuoteHeldEncodingOffset(), balances.heldAt(takerQuote));
         putInt(to, at + TradeEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putByte(to, at + TradeEncoder.takerSideEncodingOffset(), taker.sideCode());
+        putByte(to, at + TradeEncoder.takerSideEncodingOffset(), orders.sideCode(taker));
         if (auction || volume != 0) {
             putByte(
                     to,

@@ -3,8 +3,10 @@ package io.unidatum.exchange.engine.events;
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.engine.state.WithdrawalRules;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -16,6 +18,8 @@ import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 
 /** Writes events for withdrawals and withdrawal rules. */
 public final class WithdrawalEvents {
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -23,7 +27,9 @@ public final class WithdrawalEvents {
     private final WithdrawalRequestedEncoder requested = new WithdrawalRequestedEncoder();
     private final WithdrawalEndedEncoder ended = new WithdrawalEndedEncoder();
 
-    public WithdrawalEvents(final JournalFramer framer, final OriginWriter origin) {
+    public WithdrawalEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
@@ -45,20 +51,20 @@ public final class WithdrawalEvents {
     }
 
     public void requested(final Withdrawal withdrawal) {
-        final Account account = withdrawal.account();
+        final int account = withdrawal.account();
         requested
                 .wrapAndApplyHeader(
                         framer.buffer(),
                         framer.next(WithdrawalRequestedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_2),
                         header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
                 .withdrawalId(withdrawal.id())
                 .assetId(withdrawal.asset().id)
                 .amount(withdrawal.amount())
                 .fee(withdrawal.fee())
-                .available(account.available(withdrawal.asset()))
-                .held(account.held(withdrawal.asset()));
+                .available(balances.available(account, withdrawal.asset()))
+                .held(balances.held(account, withdrawal.asset()));
         origin.write(requested.origin());
         withdrawal
                 .address()
@@ -73,27 +79,27 @@ public final class WithdrawalEvents {
             final Withdrawal withdrawal,
             final WithdrawalState state,
             final long networkFee,
-            final Account house,
+            final int house,
             final Bytes32 transactionId,
             final FixedText reason) {
-        final Account account = withdrawal.account();
+        final int account = withdrawal.account();
         final Asset asset = withdrawal.asset();
         ended.wrapAndApplyHeader(
                         framer.buffer(),
                         framer.next(WithdrawalEndedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_2),
                         header)
-                .account(account.id)
-                .accountSequence(account.nextSequence())
+                .account(accounts.id(account))
+                .accountSequence(accounts.nextSequence(account))
                 .withdrawalId(withdrawal.id())
                 .assetId(asset.id)
                 .state(state)
                 .amount(withdrawal.amount())
                 .fee(withdrawal.fee())
                 .networkFee(networkFee)
-                .available(account.available(asset))
-                .held(account.held(asset))
-                .houseAvailable(house.available(asset))
-                .houseHeld(house.held(asset));
+                .available(balances.available(account, asset))
+                .held(balances.held(account, asset))
+                .houseAvailable(balances.available(house, asset))
+                .houseHeld(balances.held(house, asset));
         ended.transactionId()
                 .w0(transactionId.w0())
                 .w1(transactionId.w1())

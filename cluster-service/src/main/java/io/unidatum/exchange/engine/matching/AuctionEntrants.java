@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.state.EngineOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.TriggerBook;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -15,17 +16,19 @@ import org.agrona.collections.LongArrayList;
  */
 public final class AuctionEntrants {
     /**
-     * The ids of the entrants. Ids are stored instead of references, because triggering one order can close another.
+     * The ids of the entrants. Ids are stored instead of indexes, because triggering one order can close another.
      */
     private final LongArrayList ids = new LongArrayList();
 
     private final Outcome unused = new Outcome();
-    private final Consumer<EngineOrder> leaverCollector = this::collectIfLeaving;
+    private final IntConsumer leaverCollector = this::collectIfLeaving;
     private final ExchangeState state;
+    private final OrderRecords orders;
     private final OrderExecution execution;
 
     AuctionEntrants(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
         this.execution = execution;
     }
 
@@ -64,34 +67,34 @@ public final class AuctionEntrants {
             instrument.forEachResting(leaverCollector);
         }
         for (int i = 0; i < ids.size(); i++) {
-            final EngineOrder order = state.openOrders.get(ids.getLong(i));
-            if (order == null || !order.isResting()) {
+            final int order = state.openOrders.get(ids.getLong(i));
+            if (order == NO_ORDER || !orders.isResting(order)) {
                 continue;
             }
             if (execution.stopLosses().needsStandby(order)) {
                 instrument.book.remove(order);
                 execution.stopLosses().withdraw(order);
-            } else if (!order.mayRest) {
+            } else if (!orders.mayRest(order)) {
                 execution.cancelRemainder(order, null);
             }
         }
     }
 
     private void admit(final long id, final Outcome outcome) {
-        final EngineOrder order = state.openOrders.get(id);
-        if (order != null && mayEnter(order)) {
+        final int order = state.openOrders.get(id);
+        if (order != NO_ORDER && mayEnter(order)) {
             execution.cascade().fire(order, outcome);
         }
     }
 
-    private void collectIfLeaving(final EngineOrder order) {
-        if (!order.mayRest || execution.stopLosses().needsStandby(order)) {
-            ids.addLong(order.id);
+    private void collectIfLeaving(final int order) {
+        if (!orders.mayRest(order) || execution.stopLosses().needsStandby(order)) {
+            ids.addLong(orders.id(order));
         }
     }
 
-    private static boolean mayEnter(final EngineOrder order) {
-        return TriggerBook.suitsAuctions(order)
-                && (order.mayRest || order.instrument.hasRoomFor(order, order.leaves()));
+    private boolean mayEnter(final int order) {
+        return orders.instrument(order).triggers.suitsAuctions(order)
+                && (orders.mayRest(order) || orders.instrument(order).hasRoomFor(order, orders.leaves(order)));
     }
 }

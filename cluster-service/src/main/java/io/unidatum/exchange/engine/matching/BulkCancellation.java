@@ -1,10 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.Progress;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Expiries;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Purge;
 import io.unidatum.exchange.engine.state.Purges;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -16,6 +18,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  */
 public final class BulkCancellation {
     private final ExchangeState state;
+    private final OrderRecords orders;
     private final Purges purges;
     private final OrderExecution execution;
     private final MassCancellation cancellation;
@@ -32,6 +35,7 @@ public final class BulkCancellation {
             final MassCancellation cancellation,
             final MarketStatus market) {
         this.state = state;
+        this.orders = state.orders;
         this.purges = state.purges;
         this.execution = execution;
         this.cancellation = cancellation;
@@ -39,7 +43,7 @@ public final class BulkCancellation {
     }
 
     /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
-    public void expire(final EngineOrder order) {
+    public void expire(final int order) {
         if (expiryRun != state.commandNumber) {
             expiryRun = state.commandNumber;
             expiredInRun = 0;
@@ -47,7 +51,7 @@ public final class BulkCancellation {
         final boolean keepsTrading = state.tradesAroundOverdueOrders();
         expiredInRun++;
         if (keepsTrading ? expiredInRun > purges.sliceSize : needsPurge(expiredInRun)) {
-            purges.begin(order.instrument, !keepsTrading);
+            purges.begin(orders.instrument(order), !keepsTrading);
         } else {
             execution.cancel(order, CancelReason.EXPIRED, null);
         }
@@ -63,7 +67,8 @@ public final class BulkCancellation {
         final Progress progress = new Progress(state.onProgress);
         final SelectedOrderIds selection = new SelectedOrderIds(state, order -> {
             progress.step();
-            return (instrument == null || order.instrument == instrument) && sides.contains(order);
+            return (instrument == null || orders.instrument(order) == instrument)
+                    && sides.contains(orders.isBuy(order));
         });
         if (!needsPurge(selection.size())) {
             cancellation.cancel(selection.sortedIds(), CancelReason.OPERATOR);
@@ -93,8 +98,8 @@ public final class BulkCancellation {
         }
     }
 
-    private boolean needsPurge(final int orders) {
-        return orders > purges.threshold && state.cancelsInSlices();
+    private boolean needsPurge(final int count) {
+        return count > purges.threshold && state.cancelsInSlices();
     }
 
     private static void cover(final Purge purge, final OrderSides sides, final SelectedOrderIds selection) {
@@ -109,14 +114,14 @@ public final class BulkCancellation {
     /** Cancels the next order of a purge, or returns false if none is left. */
     private boolean cancelNext(final Purge purge) {
         final Expiries expiries = purge.instrument.expiries;
-        if (expiries.orders.firstTime() <= state.time) {
+        if (expiries.firstTime() <= state.time) {
             execution.cancel(expiries.first(), CancelReason.EXPIRED, null);
             return true;
         }
-        final EngineOrder order = purge.firstCovered(state.openOrders);
-        if (order != null) {
+        final int order = purge.firstCovered(orders, state.openOrders);
+        if (order != NO_ORDER) {
             execution.cancel(order, CancelReason.OPERATOR, null);
         }
-        return order != null;
+        return order != NO_ORDER;
     }
 }

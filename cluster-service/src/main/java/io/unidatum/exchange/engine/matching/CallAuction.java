@@ -12,21 +12,17 @@ import io.unidatum.exchange.engine.state.Instrument;
 public final class CallAuction {
     private final Auction auction = new Auction();
     private final MarketEvents events;
-    private final TradeSettlement settlement;
+
     private final ExchangeState state;
     private final AuctionEntrants entrants;
     private long lowest;
     private long highest;
 
-    public CallAuction(
-            final MarketEvents events,
-            final TradeSettlement settlement,
-            final ExchangeState state,
-            final AuctionEntrants entrants) {
+    public CallAuction(final MarketEvents events, final ExchangeState state, final AuctionEntrants entrants) {
+
         this.entrants = entrants;
         this.state = state;
         this.events = events;
-        this.settlement = settlement;
     }
 
     /** Matches all crossing orders, and returns whether any trade occurred. */
@@ -42,7 +38,7 @@ public final class CallAuction {
             if (auction.volume() != 0) {
                 reference = auction.price();
                 final long before = state.nextTradeId;
-                instrument.book.uncrossOnce(reference, settlement);
+                instrument.book.uncrossOnce(reference);
                 if (state.nextTradeId != before) {
                     lowest = Math.min(lowest, reference);
                     highest = Math.max(highest, reference);

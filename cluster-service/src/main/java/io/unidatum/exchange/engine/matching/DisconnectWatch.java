@@ -3,7 +3,6 @@ package io.unidatum.exchange.engine.matching;
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.events.ProtectionEvents;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Timed;
 import io.unidatum.exchange.engine.state.WatchedConnection;
@@ -24,7 +23,7 @@ public final class DisconnectWatch {
 
     /** Opens a connection, or resumes it for another session. */
     public void open(
-            final Account account,
+            final int account,
             final long id,
             final long sessionId,
             final long gracePeriodNs,
@@ -49,7 +48,7 @@ public final class DisconnectWatch {
     }
 
     private void lose(final WatchedConnection connection, final long periodNs, final long now) {
-        state.barrier.preserve(connection.account);
+        state.barrier.preserveAccount(connection.account);
         if (periodNs == 0) {
             close(connection);
         } else {
@@ -67,7 +66,7 @@ public final class DisconnectWatch {
                 // The grace period ended before the gap, so the connection's orders are already overdue.
                 continue;
             }
-            state.barrier.preserve(connection.account);
+            state.barrier.preserveAccount(connection.account);
             connection.deadline = Money.addSaturating(connection.deadline, gapNs);
             state.deadlines.connections.set(connection, connection.deadline);
             events.connectionChanged(connection, ConnectionState.LOST);

@@ -1,12 +1,16 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.events.OrderEvents;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.ListPart;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.engine.state.TriggerBook;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -25,72 +29,77 @@ public final class Exits {
     private final LongArrayQueue queued = new LongArrayQueue();
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
     private final OrderEvents events;
     private final OrderExecution execution;
 
     Exits(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
         this.events = events;
         this.execution = execution;
     }
 
     /** Called after a list order's fill has been settled and before the trade event is written. */
-    void onFill(final EngineOrder order, final long lots) {
-        final EngineOrder exit = order.list.exit;
-        if (exit == null) {
+    void onFill(final int order, final long lots) {
+        final int exit = lists.exit(order);
+        if (exit == NO_ORDER) {
             onExit(order);
             return;
         }
-        final ListPart part = exit.list;
-        final boolean grows = part.type == ListType.BRACKET;
-        if (order.isBuy() && !exit.isBuy()) {
-            final long bought = grows ? lots : Math.min(lots, exit.quantityLots - part.promisedLots);
-            part.promisedLots += bought;
-            exit.rehold();
+        final boolean grows = lists.type(exit) == ListType.BRACKET;
+        if (orders.isBuy(order) && !orders.isBuy(exit)) {
+            final long promised = lists.promisedLots(exit);
+            lists.promisedLots(exit, grows ? promised + lots : Math.min(promised + lots, orders.quantityLots(exit)));
+            funds.rehold(exit);
         }
-        if (grows || order.leaves() == 0) {
-            part.dueLots = grows ? part.dueLots + lots : part.promisedLots;
-            queued.offerLong(exit.id);
+        if (grows || orders.leaves(order) == 0) {
+            lists.dueLots(exit, grows ? lists.dueLots(exit) + lots : lists.promisedLots(exit));
+            queued.offerLong(orders.id(exit));
         }
     }
 
     /** Called when a list order has been filled or cancelled. */
-    void onClosed(final EngineOrder order) {
-        final EngineOrder exit = order.list.exit;
-        if (exit == null) {
+    void onClosed(final int order) {
+        final int exit = lists.exit(order);
+        if (exit == NO_ORDER) {
             onExit(order);
         } else {
-            exit.list.entry = null;
-            queued.offerLong(exit.id);
+            lists.entry(exit, NO_ORDER);
+            queued.offerLong(orders.id(exit));
         }
     }
 
     /** Called when an order trades, triggers or closes. If it is a first exit, queues its entry for cancellation. */
-    void onExit(final EngineOrder order) {
-        final ListPart part = order.list;
-        if (part == null) {
+    void onExit(final int order) {
+        if (!lists.contains(order)) {
             return;
         }
-        part.promisedLots = 0;
-        part.dueLots = 0;
-        if (part.entry != null) {
-            part.entry.list.exit = null;
-            queued.offerLong(part.entry.id);
-            part.entry = null;
+        lists.promisedLots(order, 0);
+        lists.dueLots(order, 0);
+        if (lists.entry(order) != NO_ORDER) {
+            lists.exit(lists.entry(order), NO_ORDER);
+            queued.offerLong(orders.id(lists.entry(order)));
+            lists.entry(order, NO_ORDER);
         }
     }
 
     /** Makes a stop-loss the first exit of its list, replacing a take-profit order that is about to close. */
-    void promote(final EngineOrder stop, final EngineOrder takeProfit) {
-        final ListPart former = takeProfit.list;
-        stop.list.entry = former.entry;
-        stop.list.promisedLots = former.promisedLots;
-        stop.list.dueLots = former.dueLots;
-        if (former.entry != null) {
-            former.entry.list.exit = stop;
-            former.entry = null;
+    void promote(final int stop, final int takeProfit) {
+        lists.entry(stop, lists.entry(takeProfit));
+        lists.promisedLots(stop, lists.promisedLots(takeProfit));
+        lists.dueLots(stop, lists.dueLots(takeProfit));
+        if (lists.entry(takeProfit) != NO_ORDER) {
+            lists.exit(lists.entry(takeProfit), stop);
+            lists.entry(takeProfit, NO_ORDER);
         }
-        queued.offerLong(stop.id);
+        queued.offerLong(orders.id(stop));
     }
 
     /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
@@ -102,89 +111,86 @@ public final class Exits {
 
     private void applyQueued(final Outcome outcome) {
         while (!queued.isEmpty()) {
-            final EngineOrder order = state.openOrders.get(queued.pollLong());
-            if (order == null) {
+            final int order = state.openOrders.get(queued.pollLong());
+            if (order == NO_ORDER) {
                 continue;
             }
-            final ListPart part = order.list;
-            if (order.id == part.listId) {
-                execution.cancel(order, CancelReason.OTO, order.id == outcome.orderId ? outcome : null);
-            } else if (part.dueLots != 0) {
+            if (orders.id(order) == lists.listId(order)) {
+                execution.cancel(order, CancelReason.OTO, orders.id(order) == outcome.orderId ? outcome : null);
+            } else if (lists.dueLots(order) != 0) {
                 wake(order);
-            } else if (part.entry == null && order.has(OrderFlag.PENDING)) {
+            } else if (lists.entry(order) == NO_ORDER && orders.has(order, OrderFlag.PENDING)) {
                 execution.cancel(order, CancelReason.OTO, null);
-            } else if (part.entry == null && part.promisedLots != 0) {
-                part.promisedLots = 0;
+            } else if (lists.entry(order) == NO_ORDER && lists.promisedLots(order) != 0) {
+                lists.promisedLots(order, 0);
                 release(order);
             }
         }
     }
 
-    private void wake(final EngineOrder exit) {
-        final ListPart part = exit.list;
-        final EngineOrder second = exit.linked;
-        final long lots = part.dueLots;
-        if (!exit.has(OrderFlag.PENDING) && !exit.instrument.hasRoomFor(exit, Money.addSaturating(lots, lots))) {
+    private void wake(final int exit) {
+        final int second = terms.linked(exit);
+        final long lots = lists.dueLots(exit);
+        if (!orders.has(exit, OrderFlag.PENDING)
+                && !orders.instrument(exit).hasRoomFor(exit, Money.addSaturating(lots, lots))) {
             onExit(exit);
             release(exit);
             return;
         }
-        final long oldLeaves = exit.leaves();
-        final long oldLeavesOfSecond = second == null ? 0 : second.leaves();
-        part.dueLots = 0;
-        part.promisedLots = part.entry == null ? 0 : part.promisedLots - lots;
+        final long oldLeaves = orders.leaves(exit);
+        final long oldLeavesOfSecond = second == NO_ORDER ? 0 : orders.leaves(second);
+        lists.dueLots(exit, 0);
+        lists.promisedLots(exit, lists.entry(exit) == NO_ORDER ? 0 : lists.promisedLots(exit) - lots);
         grow(exit, lots);
-        if (second != null) {
+        if (second != NO_ORDER) {
             grow(second, lots);
         }
-        exit.rehold();
+        funds.rehold(exit);
         announce(exit, oldLeaves);
-        if (second != null) {
+        if (second != NO_ORDER) {
             announce(second, oldLeavesOfSecond);
         }
     }
 
-    private void grow(final EngineOrder order, final long lots) {
-        final TriggerBook triggers = order.instrument.triggers;
-        if (order.has(OrderFlag.PENDING)) {
+    private void grow(final int order, final long lots) {
+        final TriggerBook triggers = orders.instrument(order).triggers;
+        if (orders.has(order, OrderFlag.PENDING)) {
             triggers.remove(order);
-            order.flags &= ~OrderFlag.PENDING;
-            order.quantityLots = lots;
-            order.reopen(order.price(), lots);
-            if (order.isConditional()) {
+            orders.removeFlags(order, OrderFlag.PENDING);
+
+            orders.reopen(order, orders.price(order), lots);
+            if (orders.isConditional(order)) {
                 triggers.add(order);
             } else {
                 // Queue the exit instead of executing it now, so that it is not cancelled if its entry has just halted
                 // the instrument.
                 triggers.addElected(order);
             }
-        } else if (order.isResting()) {
-            order.instrument.book.remove(order);
-            order.quantityLots += lots;
-            order.reopen(order.price(), order.leaves() + lots);
+        } else if (orders.isResting(order)) {
+            orders.instrument(order).book.remove(order);
+            orders.reopen(order, orders.price(order), orders.leaves(order) + lots);
         } else {
-            order.quantityLots += lots;
-            triggers.resize(order, order.leaves() + lots);
+            triggers.resize(order, orders.leaves(order) + lots);
         }
         state.openQuantities.recount(order);
     }
 
-    private void announce(final EngineOrder order, final long oldLeaves) {
-        events.amended(order, order.price(), oldLeaves, oldLeaves, false);
-        if (order.waitingPlace == null) {
+    private void announce(final int order, final long oldLeaves) {
+        events.amended(order, orders.price(order), oldLeaves, oldLeaves, false);
+        if (terms.waitingPlace(order) == null) {
             // The order was just resting at this price, so it cannot match.
-            order.instrument.rest(order);
+            orders.instrument(order).rest(order);
             events.rested(order);
-        } else if (order.waitingPlace == OrderPlace.WAITING) {
+        } else if (terms.waitingPlace(order) == OrderPlace.WAITING) {
             execution.cascade().electIfReached(order);
         } else {
-            execution.cascade().resume(order.instrument);
+            execution.cascade().resume(orders.instrument(order));
         }
     }
 
     /** Releases the hold for lots that will never be activated. The amendment event only reports the new balance. */
-    private void release(final EngineOrder exit) {
-        exit.rehold();
-        events.amended(exit, exit.price(), exit.leaves(), exit.leaves(), exit.isResting());
+    private void release(final int exit) {
+        funds.rehold(exit);
+        events.amended(exit, orders.price(exit), orders.leaves(exit), orders.leaves(exit), orders.isResting(exit));
     }
 }

@@ -1,9 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.rules.PriceCollar;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountDetails;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.OrderRecords;
 
 /**
  * Decides whether a fill-or-kill order fills. A search that fails leaves the book as it was, so it could be repeated at
@@ -12,22 +15,29 @@ import io.unidatum.exchange.engine.state.ExchangeState;
  */
 final class FillOrKill {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final AccountRegistry accounts;
+    private final AccountDetails details;
     private final OverdueRemoval overdueRemoval;
 
     FillOrKill(final ExchangeState state, final OverdueRemoval overdueRemoval) {
         this.state = state;
+        this.orders = state.orders;
+        this.accounts = state.accounts;
+        this.details = state.details;
         this.overdueRemoval = overdueRemoval;
     }
 
     /** Whether an order would fill completely now. If so, no overdue order is left in its way. */
-    boolean fills(final EngineOrder order) {
-        final long worstTicks =
-                order.instrument.isRestricted ? PriceCollar.worstTicks(order, state.commandNumber) : order.price();
-        return order.instrument.book.canFill(order, worstTicks, state.maxOrdersSearched())
+    boolean fills(final int order) {
+        final long worstTicks = orders.instrument(order).isRestricted
+                ? PriceCollar.worstTicks(orders, order, state.commandNumber)
+                : orders.price(order);
+        return orders.instrument(order).book.canFill(order, worstTicks, state.maxOrdersSearched())
                 || state.boundsBookSearches() && fillsByTotals(order, worstTicks);
     }
 
-    private boolean fillsByTotals(final EngineOrder order, final long worstTicks) {
+    private boolean fillsByTotals(final int order, final long worstTicks) {
         if (!totalsSuffice(order, worstTicks) || crossesOwnFirm(order)) {
             return false;
         }
@@ -39,14 +49,14 @@ final class FillOrKill {
         return totalsSuffice(order, worstTicks);
     }
 
-    private boolean totalsSuffice(final EngineOrder order, final long worstTicks) {
-        return order.instrument.book.offersUnguarded(order, worstTicks, state.maxOrdersSearched());
+    private boolean totalsSuffice(final int order, final long worstTicks) {
+        return orders.instrument(order).book.offersUnguarded(order, worstTicks, state.maxOrdersSearched());
     }
 
     /** Reads the firm's own orders instead of the book, so the cost does not depend on other customers. */
-    private boolean crossesOwnFirm(final EngineOrder order) {
-        final Account master = order.account.master;
-        for (final Account subAccount : master.subAccounts) {
+    private boolean crossesOwnFirm(final int order) {
+        final int master = accounts.master(orders.account(order));
+        for (final int subAccount : details.subAccounts(master)) {
             if (crosses(order, subAccount)) {
                 return true;
             }
@@ -54,12 +64,15 @@ final class FillOrKill {
         return crosses(order, master);
     }
 
-    private boolean crosses(final EngineOrder order, final Account account) {
-        for (EngineOrder own = state.accountOrders.first(account); own != null; own = state.accountOrders.next(own)) {
-            final boolean isOpposite = own.instrument == order.instrument && own.isBuy() != order.isBuy();
+    private boolean crosses(final int order, final int account) {
+        for (int own = state.accountOrders.first(account); own != NO_ORDER; own = state.accountOrders.next(own)) {
+            final boolean isOpposite =
+                    orders.instrument(own) == orders.instrument(order) && orders.isBuy(own) != orders.isBuy(order);
             if (isOpposite
-                    && own.isResting()
-                    && (order.isBuy() ? own.price() <= order.price() : own.price() >= order.price())) {
+                    && orders.isResting(own)
+                    && (orders.isBuy(order)
+                            ? orders.price(own) <= orders.price(order)
+                            : orders.price(own) >= orders.price(order))) {
                 return true;
             }
         }

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
 import io.unidatum.exchange.engine.events.FirmEvents;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountDetails;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.FirmVolume;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.Position;
@@ -16,10 +17,16 @@ import java.util.List;
 /** Accumulates each firm's trading volume and reviews its fee tier once a day. */
 public final class FirmVolumes {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final AccountRegistry accounts;
+    private final AccountDetails details;
     private final FirmEvents events;
 
     public FirmVolumes(final ExchangeState state, final FirmEvents events) {
         this.state = state;
+        this.orders = state.orders;
+        this.accounts = state.accounts;
+        this.details = state.details;
         this.events = events;
     }
 
@@ -31,37 +38,39 @@ public final class FirmVolumes {
     }
 
     /** Adds a trade to both firms' volumes and returns the amount added. Trades within one firm do not count. */
-    long count(final EngineOrder maker, final EngineOrder taker, final long quantity, final long notional) {
-        final long worth = maker.owner() == taker.owner() ? 0 : worth(maker.instrument, quantity, notional);
+    long count(final int maker, final int taker, final long quantity, final long notional) {
+        final long worth =
+                orders.owner(maker) == orders.owner(taker) ? 0 : worth(orders.instrument(maker), quantity, notional);
         if (worth != 0) {
-            add(maker.account.master, worth);
-            add(taker.account.master, worth);
+            add(accounts.master(orders.account(maker)), worth);
+            add(accounts.master(orders.account(taker)), worth);
         }
         return worth;
     }
 
     public void review(final FirmVolume volume, final long now) {
-        final Account master = volume.master;
+        final int master = volume.master;
         final long today = TradingVolume.day(now);
         final long traded = volume.before(today);
         final int earned = state.fees.earnedBy(traded);
-        if (earned != master.earnedTier) {
-            master.earnedTier = earned;
+        if (earned != accounts.earnedTier(master)) {
+            accounts.earnedTier(master, earned);
             events.tierEarned(master, traded);
         }
         if (earned == FeeSchedule.NONE && volume.before(today + 1) == 0) {
-            master.volume = null;
+            details.volume(master, null);
         } else {
-            state.deadlines.reviews.set(volume, TradingVolume.nextReview(master.id, now));
+            state.deadlines.reviews.set(volume, TradingVolume.nextReview(accounts.id(master), now));
         }
     }
 
-    private void add(final Account master, final long worth) {
-        if (master.volume == null) {
-            master.volume = new FirmVolume(master);
-            state.deadlines.reviews.set(master.volume, TradingVolume.nextReview(master.id, state.time));
+    private void add(final int master, final long worth) {
+        if (details.volume(master) == null) {
+            details.volume(master, new FirmVolume(master, accounts.id(master)));
+            state.deadlines.reviews.set(
+                    details.volume(master), TradingVolume.nextReview(accounts.id(master), state.time));
         }
-        master.volume.add(TradingVolume.day(state.time), worth);
+        details.volume(master).add(TradingVolume.day(state.time), worth);
     }
 
     /** Returns a trade's value in the volume asset, or 0 if there is no last price to convert its quote asset. */

@@ -1,9 +1,10 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.FirmEvents;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -36,8 +37,8 @@ public final class MakerProtections {
 
     public RejectReason setMakerProtection(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());

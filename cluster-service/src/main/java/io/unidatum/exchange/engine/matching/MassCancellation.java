@@ -1,10 +1,13 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.state.AccountOrderLists;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderExtras;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.WatchedConnection;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import java.util.Arrays;
@@ -20,6 +23,9 @@ public final class MassCancellation {
     private static final int MAX_COUNTED = 100;
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderExtras extras;
+    private final ListTerms lists;
     private final AccountOrderLists accountOrders;
     private final OrderExecution execution;
     private final SelectionStarts starts;
@@ -28,13 +34,16 @@ public final class MassCancellation {
 
     public MassCancellation(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.extras = state.extras;
+        this.lists = state.lists;
         this.accountOrders = state.accountOrders;
         this.execution = execution;
         this.starts = new SelectionStarts(state);
     }
 
     /** Cancels all open orders of an account. */
-    public void cancel(final Account account, final CancelReason reason) {
+    public void cancel(final int account, final CancelReason reason) {
         cancel(account, null, OrderSides.BOTH, Long.MAX_VALUE, reason);
     }
 
@@ -46,7 +55,7 @@ public final class MassCancellation {
      *     account from the first of them on.
      */
     public int cancel(
-            final Account account,
+            final int account,
             final Instrument instrument,
             final OrderSides sides,
             final long sparesAfter,
@@ -54,10 +63,10 @@ public final class MassCancellation {
         int spared = 0;
         int counted = 0;
         count = 0;
-        final EngineOrder first = starts.first(account, instrument, sides);
-        for (EngineOrder order = first; order != null && counted < MAX_COUNTED; order = accountOrders.next(order)) {
-            if ((instrument == null || order.instrument == instrument) && sides.contains(order)) {
-                if (order.acceptedTime > sparesAfter) {
+        final int first = starts.first(account, instrument, sides);
+        for (int order = first; order != NO_ORDER && counted < MAX_COUNTED; order = accountOrders.next(order)) {
+            if ((instrument == null || orders.instrument(order) == instrument) && sides.contains(orders.isBuy(order))) {
+                if (orders.acceptedTime(order) > sparesAfter) {
                     spared++;
                 } else {
                     gather(order);
@@ -78,10 +87,10 @@ public final class MassCancellation {
     /** Cancels the open orders that were sent under an account's connection. */
     void cancel(final WatchedConnection connection) {
         count = 0;
-        for (EngineOrder order = accountOrders.firstFrom(connection.account, connection.lowestOrderId);
-                order != null;
+        for (int order = accountOrders.firstFrom(connection.account, connection.lowestOrderId);
+                order != NO_ORDER;
                 order = accountOrders.next(order)) {
-            if (order.connectionId == connection.id) {
+            if (extras.connectionId(order) == connection.id) {
                 gather(order);
             }
         }
@@ -89,21 +98,21 @@ public final class MassCancellation {
     }
 
     /** Cancels an account's quotes in an instrument, because its protection has fired. */
-    void cancelQuotes(final Account account, final Instrument instrument) {
+    void cancelQuotes(final int account, final Instrument instrument) {
         count = 0;
-        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
-            if (order.instrument == instrument && order.isQuote()) {
+        for (int order = accountOrders.first(account); order != NO_ORDER; order = accountOrders.next(order)) {
+            if (orders.instrument(order) == instrument && lists.isQuote(order)) {
                 gather(order);
             }
         }
         cancelGathered(CancelReason.MAKER_PROTECTION);
     }
 
-    private void gather(final EngineOrder order) {
+    private void gather(final int order) {
         if (count == ids.length) {
             ids = Arrays.copyOf(ids, 2 * count);
         }
-        ids[count++] = order.id;
+        ids[count++] = orders.id(order);
     }
 
     private void cancelGathered(final CancelReason reason) {
@@ -112,8 +121,8 @@ public final class MassCancellation {
 
     private void cancel(final long[] orderIds, final int length, final CancelReason reason) {
         for (int i = 0; i < length; i++) {
-            final EngineOrder order = state.openOrders.get(orderIds[i]);
-            if (order != null) {
+            final int order = state.openOrders.get(orderIds[i]);
+            if (order != NO_ORDER) {
                 execution.cancel(order, reason, null);
             }
         }

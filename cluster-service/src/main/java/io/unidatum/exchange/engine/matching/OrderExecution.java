@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.Placement;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.events.FirmEvents;
@@ -8,10 +10,13 @@ import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.PriceCollar;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
@@ -21,6 +26,10 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 /** Executes accepted, amended and triggered orders against the book, and then rests, cancels or closes them. */
 public final class OrderExecution implements MarketResumption {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
     private final TriggerCascade cascade;
@@ -40,6 +49,10 @@ public final class OrderExecution implements MarketResumption {
             final SpecialOrderEvents specialEvents,
             final FirmEvents firmEvents) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
         this.events = events;
         this.specialEvents = specialEvents;
         exits = new Exits(state, events, this);
@@ -76,10 +89,10 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Executes an accepted order, or adds it to the trigger book if it is conditional. */
-    public void begin(final EngineOrder order, final Outcome outcome) {
-        if (order.isConditional()) {
+    public void begin(final int order, final Outcome outcome) {
+        if (orders.isConditional(order)) {
             startWaiting(order);
-            outcome.order(order, OrderStatus.NEW);
+            outcome.order(orders, order, OrderStatus.NEW);
             cascade.electIfReached(order);
         } else {
             execute(order, outcome);
@@ -87,25 +100,25 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Starts an OCO pair. The stop is checked against the last price only after the first leg has been started. */
-    public void beginPair(final EngineOrder first, final EngineOrder stop, final Outcome outcome) {
+    public void beginPair(final int first, final int stop, final Outcome outcome) {
         startWaiting(stop);
-        final long stopId = stop.id;
+        final long stopId = orders.id(stop);
         begin(first, outcome);
-        final EngineOrder stillWaiting = state.openOrders.get(stopId);
-        if (stillWaiting != null && stillWaiting.waitingPlace == OrderPlace.WAITING) {
+        final int stillWaiting = state.openOrders.get(stopId);
+        if (stillWaiting != NO_ORDER && terms.waitingPlace(stillWaiting) == OrderPlace.WAITING) {
             cascade.electIfReached(stillWaiting);
         }
     }
 
     /** Registers an accepted exit as pending until its entry fills. */
-    public void startPending(final EngineOrder order) {
-        order.instrument.triggers.addPending(order);
+    public void startPending(final int order) {
+        orders.instrument(order).triggers.addPending(order);
         register(order);
     }
 
     /** Adds an accepted order to the trigger book without checking its trigger. */
-    private void startWaiting(final EngineOrder order) {
-        order.instrument.triggers.add(order);
+    private void startWaiting(final int order) {
+        orders.instrument(order).triggers.add(order);
         register(order);
     }
 
@@ -125,12 +138,12 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
-    public void execute(final EngineOrder order, final Outcome outcome) {
-        final Instrument instrument = order.instrument;
+    public void execute(final int order, final Outcome outcome) {
+        final Instrument instrument = orders.instrument(order);
         if (state.overdue.mayExist()) {
             overdueRemoval.clearWayOf(order);
         }
-        if (!order.special || passesPreMatchChecks(order, outcome)) {
+        if (!orders.isSpecial(order) || passesPreMatchChecks(order, outcome)) {
             place(order, outcome);
         }
         if (instrument.highestTraded != 0) {
@@ -139,9 +152,9 @@ public final class OrderExecution implements MarketResumption {
         }
     }
 
-    private void place(final EngineOrder order, final Outcome outcome) {
-        final Instrument instrument = order.instrument;
-        long worstTicks = order.price();
+    private void place(final int order, final Outcome outcome) {
+        final Instrument instrument = orders.instrument(order);
+        long worstTicks = orders.price(order);
         if (instrument.isRestricted) {
             if (instrument.status == InstrumentStatus.AUCTION) {
                 rest(order, outcome);
@@ -152,20 +165,20 @@ public final class OrderExecution implements MarketResumption {
                 cancel(order, CancelReason.PRICE_COLLAR, outcome);
                 return;
             }
-            worstTicks = PriceCollar.worstTicks(order, state.commandNumber);
+            worstTicks = PriceCollar.worstTicks(orders, order, state.commandNumber);
         }
         final Placement placement = instrument.book.match(order, worstTicks);
         if (placement == Placement.FILLED) {
-            outcome.order(order, OrderStatus.FILLED);
+            outcome.order(orders, order, OrderStatus.FILLED);
             close(order);
         } else if (placement == Placement.SELF_TRADE) {
             cancelSelfTrade(order, outcome);
-        } else if (PriceCollar.hasStopped(order, worstTicks)) {
+        } else if (PriceCollar.hasStopped(orders, order, worstTicks)) {
             stopAtCollar(order, outcome);
-        } else if (order.special && stopLosses.needsStandby(order)) {
+        } else if (orders.isSpecial(order) && stopLosses.needsStandby(order)) {
             stopLosses.standBy(order);
-            outcome.order(order, order.openStatus());
-        } else if (order.mayRest) {
+            outcome.order(orders, order, orders.openStatus(order));
+        } else if (orders.mayRest(order)) {
             rest(order, outcome);
         } else {
             cancelRemainder(order, outcome);
@@ -173,18 +186,17 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Halts the instrument. A triggered order waits for the auction that reopens it; any other is cancelled. */
-    private void stopAtCollar(final EngineOrder order, final Outcome outcome) {
-        final Instrument instrument = order.instrument;
+    private void stopAtCollar(final int order, final Outcome outcome) {
+        final Instrument instrument = orders.instrument(order);
         // A partly filled market entry must not wait for the auction, where its remainder could trade with its own
         // take-profit order.
-        final boolean hasWokenExits = order.isMarket()
-                && order.list != null
-                && order.list.exit != null
-                && order.leaves() != order.quantityLots;
-        if (state.hasLastingStops() && order.isConditional() && !hasWokenExits) {
+        final boolean hasWokenExits = orders.isMarket(order)
+                && lists.openExit(order) != NO_ORDER
+                && orders.leaves(order) != orders.quantityLots(order);
+        if (state.hasLastingStops() && orders.isConditional(order) && !hasWokenExits) {
             instrument.triggers.addInterrupted(order);
             state.openQuantities.recount(order);
-            outcome.order(order, order.openStatus());
+            outcome.order(orders, order, orders.openStatus(order));
         } else {
             cancel(order, CancelReason.PRICE_COLLAR, outcome);
         }
@@ -192,7 +204,7 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Cancels the unmatched remainder of an order that cannot rest. */
-    void cancelRemainder(final EngineOrder order, final Outcome outcome) {
+    void cancelRemainder(final int order, final Outcome outcome) {
         cancel(order, remainderReason(order), outcome);
     }
 
@@ -204,83 +216,79 @@ public final class OrderExecution implements MarketResumption {
      * @param order an order that is open or being executed.
      * @param outcome receives the order's final state; null if the command is not about this order.
      */
-    public void cancel(final EngineOrder order, final CancelReason reason, final Outcome outcome) {
-        state.barrier.preserve(order);
-        final boolean wasResting = order.isResting();
+    public void cancel(final int order, final CancelReason reason, final Outcome outcome) {
+        state.barrier.preserveOrder(order);
+        final boolean wasResting = orders.isResting(order);
         if (wasResting) {
-            order.instrument.book.remove(order);
-        } else if (order.waitingPlace != null) {
-            order.instrument.triggers.remove(order);
+            orders.instrument(order).book.remove(order);
+        } else if (terms.waitingPlace(order) != null) {
+            orders.instrument(order).triggers.remove(order);
         }
         end(order, reason, wasResting, outcome);
     }
 
     /** As {@link #cancel}, for an order that has already been removed from its book. */
-    void end(final EngineOrder order, final CancelReason reason, final boolean wasResting, final Outcome outcome) {
-        end(order, reason, wasResting, order.leaves(), order.visible(), outcome);
+    void end(final int order, final CancelReason reason, final boolean wasResting, final Outcome outcome) {
+        end(order, reason, wasResting, orders.leaves(order), orders.visible(order), outcome);
     }
 
     /** Cancels an order that the book removed because its leaves quantity was decremented to zero. */
-    void endEmpty(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
+    void endEmpty(final int order, final CancelReason reason, final long lots, final long displayedLots) {
         end(order, reason, true, lots, displayedLots, null);
     }
 
-    /** Updates an open order's total quantity and hold after its leaves quantity was reduced, and writes the event. */
-    void reduced(final EngineOrder order, final CancelReason reason, final long lots, final long displayedLots) {
-        order.quantityLots -= lots;
-        order.rehold();
-        if (order.registered) {
+    /** Updates an open order's hold after its leaves quantity was reduced, and writes the event. */
+    void reduced(final int order, final CancelReason reason, final long lots, final long displayedLots) {
+        funds.rehold(order);
+        if (orders.isOpen(order)) {
             state.openQuantities.recount(order);
         }
         specialEvents.reduced(order, reason, lots, displayedLots);
     }
 
     /** Called when self-trade prevention has decremented the order being executed. */
-    void decrementedTaker(final EngineOrder order, final long lots) {
+    void decrementedTaker(final int order, final long lots) {
         decrementedLots = lots;
-        if (order.leaves() == 0) {
-            // Nothing is left. The order is cancelled when matching returns, with this as the cancelled quantity.
-            order.quantityLots -= lots;
-        } else {
+        // With nothing left, the order is cancelled when matching returns, with this as the cancelled quantity.
+        if (orders.leaves(order) != 0) {
             reduced(order, CancelReason.SELF_TRADE, lots, 0);
         }
     }
 
-    /** Unregisters a finished order and returns it to the pool. It must not be used afterwards. */
-    void close(final EngineOrder order) {
-        if (order.registered) {
+    /** Unregisters a finished order and frees its record. It must not be used afterwards. */
+    void close(final int order) {
+        if (orders.isOpen(order)) {
             state.openOrders.remove(order);
         }
-        if (order.special && order.expireTime != 0) {
-            state.deadlines.removeExpiry(order);
+        if (terms.expireTime(order) != 0) {
+            state.deadlines.removeExpiry(orders.instrument(order), order);
         }
-        if (order.special && order.list != null) {
+        if (lists.contains(order)) {
             exits.onClosed(order);
         }
-        state.positions.release(order);
-        state.orderPool.release(order);
+
+        orders.release(order);
     }
 
     private void end(
-            final EngineOrder order,
+            final int order,
             final CancelReason reason,
             final boolean wasResting,
             final long lots,
             final long displayedLots,
             final Outcome outcome) {
-        if (order.linked != null && stopLosses.outlivesCancel(order.linked, reason)) {
+        if (terms.linked(order) != NO_ORDER && stopLosses.outlivesCancel(terms.linked(order), reason)) {
             stopLosses.detach(order);
         }
-        order.account.hold(order.heldAsset(), -order.hold);
-        order.hold(0);
+        funds.holdExactly(order, 0);
         events.cancelled(order, reason, wasResting, lots, displayedLots);
         if (outcome != null) {
-            outcome.cancelledOrder(order, reason);
+            outcome.cancelledOrder(orders, order, reason);
         }
-        final EngineOrder otherLeg = order.linked;
+        final int otherLeg = terms.linked(order) == NO_ORDER ? NO_ORDER : terms.unlink(order);
         close(order);
-        if (otherLeg != null) {
-            otherLeg.linked = null;
+        if (otherLeg != NO_ORDER) {
+
             cancel(otherLeg, reason == CancelReason.OTO ? reason : CancelReason.OCO, null);
         }
     }
@@ -289,15 +297,15 @@ public final class OrderExecution implements MarketResumption {
      * Applies the checks that only special orders need before they are matched, and returns false if one cancels the
      * order.
      */
-    private boolean passesPreMatchChecks(final EngineOrder order, final Outcome outcome) {
-        if (order.has(OrderFlag.REDUCE_ONLY) && !reduceToPosition(order, outcome)) {
+    private boolean passesPreMatchChecks(final int order, final Outcome outcome) {
+        if (orders.has(order, OrderFlag.REDUCE_ONLY) && !reduceToPosition(order, outcome)) {
             return false;
         }
-        if ((order.isConditional() || order.list != null) && violatesPostOnly(order)) {
+        if ((orders.isConditional(order) || lists.contains(order)) && violatesPostOnly(order)) {
             cancel(order, CancelReason.POST_ONLY, outcome);
             return false;
         }
-        if (order.timeInForce() == TimeInForce.FOK && !fillOrKill.fills(order)) {
+        if (orders.timeInForce(order) == TimeInForce.FOK && !fillOrKill.fills(order)) {
             cancel(order, CancelReason.FILL_OR_KILL, outcome);
             return false;
         }
@@ -305,61 +313,62 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Whether a triggered or activated order would violate a post-only rule. Other orders are rejected on entry. */
-    private static boolean violatesPostOnly(final EngineOrder order) {
-        final boolean postOnlyMarket = order.instrument.status == InstrumentStatus.POST_ONLY;
-        return postOnlyMarket && !order.mayRest
-                || (postOnlyMarket || order.has(OrderFlag.POST_ONLY))
-                        && MarketAccess.wouldTake(order.instrument, order.side(), order.price());
+    private boolean violatesPostOnly(final int order) {
+        final boolean postOnlyMarket = orders.instrument(order).status == InstrumentStatus.POST_ONLY;
+        return postOnlyMarket && !orders.mayRest(order)
+                || (postOnlyMarket || orders.has(order, OrderFlag.POST_ONLY))
+                        && MarketAccess.wouldTake(orders.instrument(order), orders.side(order), orders.price(order));
     }
 
-    private boolean reduceToPosition(final EngineOrder order, final Outcome outcome) {
-        final long allowed = ReduceOnly.allowedLots(state.positions, order);
+    private boolean reduceToPosition(final int order, final Outcome outcome) {
+        final long allowed = ReduceOnly.allowedLots(state, order);
         if (allowed == 0) {
             cancel(order, CancelReason.REDUCE_ONLY, outcome);
             return false;
         }
-        if (allowed < order.leaves()) {
-            final long excess = order.leaves() - allowed;
-            order.reopen(order.price(), allowed);
+        if (allowed < orders.leaves(order)) {
+            final long excess = orders.leaves(order) - allowed;
+            orders.reopen(order, orders.price(order), allowed);
             reduced(order, CancelReason.REDUCE_ONLY, excess, 0);
         }
         return true;
     }
 
-    private void cancelSelfTrade(final EngineOrder order, final Outcome outcome) {
-        if (order.leaves() == 0) {
+    private void cancelSelfTrade(final int order, final Outcome outcome) {
+        if (orders.leaves(order) == 0) {
             end(order, CancelReason.SELF_TRADE, false, decrementedLots, 0, outcome);
         } else {
             cancel(order, CancelReason.SELF_TRADE, outcome);
         }
     }
 
-    private void rest(final EngineOrder order, final Outcome outcome) {
-        order.instrument.rest(order);
-        if (!order.registered) {
+    private void rest(final int order, final Outcome outcome) {
+        orders.instrument(order).rest(order);
+        if (!orders.isOpen(order)) {
             register(order);
         } else {
             state.openQuantities.recount(order);
         }
         events.rested(order);
-        outcome.order(order, order.openStatus());
-        if (order.instrument.triggers.hasStandby() && order.instrument.status == InstrumentStatus.OPEN) {
-            cascade.resume(order.instrument);
+        outcome.order(orders, order, orders.openStatus(order));
+        if (orders.instrument(order).triggers.hasStandby()
+                && orders.instrument(order).status == InstrumentStatus.OPEN) {
+            cascade.resume(orders.instrument(order));
         }
     }
 
-    private void register(final EngineOrder order) {
+    private void register(final int order) {
         state.openOrders.add(order);
-        if (order.special && order.expireTime != 0) {
-            state.deadlines.addExpiry(order);
+        if (terms.expireTime(order) != 0) {
+            state.deadlines.addExpiry(orders.instrument(order), order);
         }
     }
 
-    private static CancelReason remainderReason(final EngineOrder order) {
-        if (!order.isMarket()) {
+    private CancelReason remainderReason(final int order) {
+        if (!orders.isMarket(order)) {
             return CancelReason.IOC_REMAINDER;
         }
-        return order.instrument.book.best(order.side().opposite()) == null
+        return orders.instrument(order).book.best(orders.side(order).opposite()) == null
                 ? CancelReason.NO_LIQUIDITY
                 : CancelReason.PROTECTION_PRICE;
     }

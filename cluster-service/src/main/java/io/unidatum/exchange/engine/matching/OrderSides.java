@@ -1,6 +1,5 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.sbe.common.Side;
 
 /** A filter that selects the buy side, the sell side or both. */
@@ -19,7 +18,7 @@ public enum OrderSides {
         };
     }
 
-    boolean contains(final EngineOrder order) {
-        return this == BOTH || order.isBuy() == (this == BUY);
+    boolean contains(final boolean isBuy) {
+        return this == BOTH || isBuy == (this == BUY);
     }
 }

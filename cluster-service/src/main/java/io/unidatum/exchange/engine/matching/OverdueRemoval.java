@@ -1,13 +1,17 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.OverdueOrders;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.agrona.collections.LongArrayList;
@@ -17,15 +21,23 @@ import org.agrona.collections.LongArrayList;
  * runs before matching, so the order book needs no notion of time, and an order never rests across an overdue one.
  */
 public final class OverdueRemoval {
-    /** Ids are stored instead of references, because cancelling one order can close another. */
+    /** Ids are stored instead of indexes, because cancelling one order can close another. */
     private final LongArrayList ids = new LongArrayList();
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final AccountRegistry accounts;
     private final OverdueOrders overdue;
     private final OrderExecution execution;
 
     OverdueRemoval(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.accounts = state.accounts;
         this.overdue = state.overdue;
         this.execution = execution;
     }
@@ -36,25 +48,25 @@ public final class OverdueRemoval {
     }
 
     /** Removes the overdue orders that an order which is about to be matched could reach. */
-    void clearWayOf(final EngineOrder taker) {
+    void clearWayOf(final int taker) {
         // A fill-or-kill order may walk the book without trading, so FillOrKill decides whether it gets any further.
-        clearWayOf(taker, taker.timeInForce() == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE);
+        clearWayOf(taker, orders.timeInForce(taker) == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE);
     }
 
     /** As {@link #clearWayOf(EngineOrder)}, but stops after the given number of valid orders. */
-    void clearWayOf(final EngineOrder taker, final long maxOrders) {
-        final Instrument instrument = taker.instrument;
+    void clearWayOf(final int taker, final long maxOrders) {
+        final Instrument instrument = orders.instrument(taker);
         if (!isMatching(instrument)) {
             return;
         }
-        final long limit = instrument.price(taker.price());
+        final long limit = instrument.price(orders.price(taker));
         long steps = maxOrders;
-        long missing = taker.leaves();
-        EngineOrder maker = first(instrument, taker.side().opposite(), limit);
-        for (; maker != null && missing > 0 && steps > 0; maker = next(maker, limit)) {
+        long missing = orders.leaves(taker);
+        int maker = first(instrument, orders.side(taker).opposite(), limit);
+        for (; maker != NO_ORDER && missing > 0 && steps > 0; maker = next(maker, limit)) {
             if (!collect(maker)) {
                 steps--;
-                missing -= isCertainToTrade(maker, taker) ? maker.visible() : 0;
+                missing -= isCertainToTrade(maker, taker) ? orders.visible(maker) : 0;
             }
         }
         removeCollected();
@@ -67,12 +79,12 @@ public final class OverdueRemoval {
      * @param side the side of the account's order.
      * @param limit its worst price, in protocol units.
      */
-    public void clearTop(final Instrument instrument, final Account account, final BookSide side, final long limit) {
+    public void clearTop(final Instrument instrument, final int account, final BookSide side, final long limit) {
         if (!isMatching(instrument)) {
             return;
         }
-        EngineOrder maker = first(instrument, side.opposite(), limit);
-        while (maker != null && (collect(maker) || maker.account == account)) {
+        int maker = first(instrument, side.opposite(), limit);
+        while (maker != NO_ORDER && (collect(maker) || orders.account(maker) == account)) {
             maker = next(maker, limit);
         }
         removeCollected();
@@ -91,27 +103,27 @@ public final class OverdueRemoval {
     }
 
     /** Removes all overdue orders of an account. */
-    public void clear(final Account account) {
-        for (EngineOrder order = state.accountOrders.first(account);
-                order != null;
+    public void clear(final int account) {
+        for (int order = state.accountOrders.first(account);
+                order != NO_ORDER;
                 order = state.accountOrders.next(order)) {
             if (overdue.reason(order) != null) {
-                ids.addLong(order.id);
+                ids.addLong(orders.id(order));
             }
         }
         removeCollected();
     }
 
     /** Cancels the overdue orders that affect an open order, and returns whether that has closed it. */
-    public boolean remove(final EngineOrder order) {
-        final long id = order.id;
-        for (EngineOrder due = overdue.firstAffecting(order); due != null; due = overdue.firstAffecting(order)) {
-            final boolean hadExit = order.list != null && order.list.exit != null;
+    public boolean remove(final int order) {
+        final long id = orders.id(order);
+        for (int due = overdue.firstAffecting(order); due != NO_ORDER; due = overdue.firstAffecting(order)) {
+            final boolean hadExit = lists.openExit(order) != NO_ORDER;
             execution.cancel(due, overdue.reason(due), null);
-            if (state.openOrders.get(id) == null) {
+            if (state.openOrders.get(id) == NO_ORDER) {
                 return true;
             }
-            if (hadExit && order.list.exit == null) {
+            if (hadExit && lists.exit(order) == NO_ORDER) {
                 // Exits would cancel the entry only after the matching that is about to begin.
                 execution.cancel(order, CancelReason.OTO, null);
                 return true;
@@ -125,55 +137,55 @@ public final class OverdueRemoval {
     }
 
     /** Returns the best order of a side, or null if there is none within the limit. */
-    private static EngineOrder first(final Instrument instrument, final BookSide side, final long limit) {
+    private static int first(final Instrument instrument, final BookSide side, final long limit) {
         return firstWithin(instrument, side, instrument.book.best(side), limit);
     }
 
     /** Returns the order that follows in price-time priority, or null if there is none within the limit. */
-    private static EngineOrder next(final EngineOrder order, final long limit) {
-        if (order.behind() != null) {
-            return (EngineOrder) order.behind();
+    private int next(final int order, final long limit) {
+        if (orders.next(order) != NO_ORDER) {
+            return orders.next(order);
         }
-        final Instrument instrument = order.instrument;
-        final PriceLevel level = instrument.book.level(order.side(), order.price());
-        return firstWithin(instrument, order.side(), instrument.book.worse(order.side(), level), limit);
+        final Instrument instrument = orders.instrument(order);
+        final PriceLevel level = instrument.book.level(orders.side(order), orders.price(order));
+        return firstWithin(instrument, orders.side(order), instrument.book.worse(orders.side(order), level), limit);
     }
 
-    private static EngineOrder firstWithin(
+    private static int firstWithin(
             final Instrument instrument, final BookSide side, final PriceLevel level, final long limit) {
         if (level == null) {
-            return null;
+            return NO_ORDER;
         }
         final long price = instrument.price(level.price());
-        return (side == BookSide.SELL ? price <= limit : price >= limit) ? (EngineOrder) level.first() : null;
+        return (side == BookSide.SELL ? price <= limit : price >= limit) ? level.firstIndex() : NO_ORDER;
     }
 
     /** Notes a resting order for removal if it is affected, and returns whether it is. */
-    private boolean collect(final EngineOrder order) {
-        final boolean isAffected = overdue.firstAffecting(order) != null;
+    private boolean collect(final int order) {
+        final boolean isAffected = overdue.firstAffecting(order) != NO_ORDER;
         if (isAffected) {
-            ids.addLong(order.id);
+            ids.addLong(orders.id(order));
         }
         return isAffected;
     }
 
     private void collectAll(final Instrument instrument, final BookSide side, final long limit) {
-        for (EngineOrder order = first(instrument, side, limit); order != null; order = next(order, limit)) {
+        for (int order = first(instrument, side, limit); order != NO_ORDER; order = next(order, limit)) {
             collect(order);
         }
     }
 
     /** Self-trade prevention, the reduce-only rule and a fill of its other leg can each remove a maker untraded. */
-    private boolean isCertainToTrade(final EngineOrder maker, final EngineOrder taker) {
-        return maker.account.master != taker.account.master
-                && (!maker.isGuarded() || ReduceOnly.allowedLots(state.positions, maker) >= taker.leaves())
-                && (maker.linked == null || !maker.linked.isResting());
+    private boolean isCertainToTrade(final int maker, final int taker) {
+        return accounts.master(orders.account(maker)) != accounts.master(orders.account(taker))
+                && (!orders.isGuarded(maker) || ReduceOnly.allowedLots(state, maker) >= orders.leaves(taker))
+                && (terms.linked(maker) == NO_ORDER || !orders.isResting(terms.linked(maker)));
     }
 
     private void removeCollected() {
         for (int i = 0; i < ids.size(); i++) {
-            final EngineOrder order = state.openOrders.get(ids.getLong(i));
-            if (order != null) {
+            final int order = state.openOrders.get(ids.getLong(i));
+            if (order != NO_ORDER) {
                 remove(order);
             }
         }

@@ -1,20 +1,23 @@
 package io.unidatum.exchange.engine.matching;
 
 import io.unidatum.exchange.engine.base.IdHeap;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import java.util.Arrays;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /** The ids of the open orders that meet a condition, by instrument and side. One scan finds them. Allocates. */
 public final class SelectedOrderIds {
     /** For each instrument's slot, its buy orders and then its sell orders; null where there are none. */
+    private final OrderRecords orders;
+
     private final IdHeap[] heaps;
 
     private int size;
 
-    public SelectedOrderIds(final ExchangeState state, final Predicate<EngineOrder> condition) {
+    public SelectedOrderIds(final ExchangeState state, final IntPredicate condition) {
+        this.orders = state.orders;
         heaps = new IdHeap[2 * state.instruments.size()];
         state.openOrders.forEach(order -> {
             if (condition.test(order)) {
@@ -50,12 +53,12 @@ public final class SelectedOrderIds {
         return ids;
     }
 
-    private void add(final EngineOrder order) {
-        final int index = index(order.instrument, order.isBuy());
+    private void add(final int order) {
+        final int index = index(orders.instrument(order), orders.isBuy(order));
         if (heaps[index] == null) {
             heaps[index] = new IdHeap();
         }
-        heaps[index].add(order.id);
+        heaps[index].add(orders.id(order));
         size++;
     }
 

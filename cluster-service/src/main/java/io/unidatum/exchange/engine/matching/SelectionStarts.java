@@ -1,9 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.state.AccountRecords;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -22,9 +25,13 @@ final class SelectionStarts {
     private final Long2LongHashMap lowestIds = new Long2LongHashMap(0);
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final AccountRegistry accounts;
 
     SelectionStarts(final ExchangeState state) {
         this.state = state;
+        this.orders = state.orders;
+        this.accounts = state.accounts;
     }
 
     /**
@@ -32,25 +39,29 @@ final class SelectionStarts {
      *
      * @param instrument null for all instruments.
      */
-    EngineOrder first(final Account account, final Instrument instrument, final OrderSides sides) {
-        if (account.openOrders < MIN_ORDERS || instrument == null && sides == OrderSides.BOTH) {
+    int first(final int account, final Instrument instrument, final OrderSides sides) {
+        if (accounts.openOrders(account) < MIN_ORDERS || instrument == null && sides == OrderSides.BOTH) {
             return state.accountOrders.first(account);
         }
         final long market = instrument == null ? 0 : instrument.slot + 1;
-        final long key = (long) account.slot << Integer.SIZE | market << SIDE_BITS | sides.ordinal();
-        EngineOrder order = firstFrom(account, lowestIds.get(key));
-        while (order != null && !((instrument == null || order.instrument == instrument) && sides.contains(order))) {
+        final long key = (long) AccountRecords.number(account) << Integer.SIZE | market << SIDE_BITS | sides.ordinal();
+        int order = firstFrom(account, lowestIds.get(key));
+        while (order != NO_ORDER
+                && !((instrument == null || orders.instrument(order) == instrument)
+                        && sides.contains(orders.isBuy(order)))) {
             order = state.accountOrders.next(order);
         }
         if (lowestIds.size() == MAX_ENTRIES) {
             lowestIds.clear();
         }
-        lowestIds.put(key, order == null ? state.nextOrderId : order.id);
+        lowestIds.put(key, order == NO_ORDER ? state.nextOrderId : orders.id(order));
         return order;
     }
 
-    private EngineOrder firstFrom(final Account account, final long id) {
-        final EngineOrder order = state.openOrders.get(id);
-        return order != null && order.account == account ? order : state.accountOrders.firstFrom(account, id);
+    private int firstFrom(final int account, final long id) {
+        final int order = state.openOrders.get(id);
+        return order != NO_ORDER && orders.account(order) == account
+                ? order
+                : state.accountOrders.firstFrom(account, id);
     }
 }

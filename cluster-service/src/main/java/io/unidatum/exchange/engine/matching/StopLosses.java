@@ -1,9 +1,14 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.events.OrderEvents;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -17,63 +22,69 @@ import io.unidatum.exchange.sbe.common.ListType;
  */
 public final class StopLosses {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
     private final OrderEvents events;
     private final Exits exits;
 
     StopLosses(final ExchangeState state, final OrderEvents events, final Exits exits) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
         this.events = events;
         this.exits = exits;
     }
 
-    public boolean isStopLoss(final EngineOrder order) {
-        return order.has(OrderFlag.PERSISTENT)
-                || OrderTypes.stopsLoss(order.type()) && order.isExit() && state.hasLastingStops();
+    public boolean isStopLoss(final int order) {
+        return orders.has(order, OrderFlag.PERSISTENT)
+                || OrderTypes.stopsLoss(orders.type(order)) && lists.isExit(order) && state.hasLastingStops();
     }
 
     /**
      * Whether an OCO leg stays linked when the other leg is triggered. In an OTO list, a leg that is not persistent
      * does not, which matches Binance's behaviour.
      */
-    boolean outlivesTrigger(final EngineOrder leg) {
-        return leg.has(OrderFlag.PERSISTENT) || isStopLoss(leg) && leg.list.type == ListType.BRACKET;
+    boolean outlivesTrigger(final int leg) {
+        return orders.has(leg, OrderFlag.PERSISTENT) || isStopLoss(leg) && lists.type(leg) == ListType.BRACKET;
     }
 
     /** Whether a leg stays open when the other is cancelled for this reason. */
-    public boolean outlivesCancel(final EngineOrder leg, final CancelReason reason) {
+    public boolean outlivesCancel(final int leg, final CancelReason reason) {
         return switch (reason) {
             case OTO -> false;
-            case USER, MASS_CANCEL, OPERATOR, KILL_SWITCH, DEAD_MAN -> leg.has(OrderFlag.PERSISTENT);
-            case DISCONNECT -> isStopLoss(leg) && leg.has(OrderFlag.KEEP_ON_DISCONNECT);
+            case USER, MASS_CANCEL, OPERATOR, KILL_SWITCH, DEAD_MAN -> orders.has(leg, OrderFlag.PERSISTENT);
+            case DISCONNECT -> isStopLoss(leg) && orders.has(leg, OrderFlag.KEEP_ON_DISCONNECT);
             default -> isStopLoss(leg);
         };
     }
 
     /** Whether a resting order goes on standby when the self-trade prevention of an incoming one removes it. */
-    boolean outlivesSelfTrade(final EngineOrder maker, final EngineOrder taker) {
-        return maker.has(OrderFlag.PERSISTENT) || isStopLoss(maker) && isStopLoss(taker);
+    boolean outlivesSelfTrade(final int maker, final int taker) {
+        return orders.has(maker, OrderFlag.PERSISTENT) || isStopLoss(maker) && isStopLoss(taker);
     }
 
     /** Whether the unmatched remainder of a triggered order goes on standby. */
-    boolean needsStandby(final EngineOrder order) {
-        return order.has(OrderFlag.STANDBY) || order.isMarket() && isStopLoss(order);
+    boolean needsStandby(final int order) {
+        return orders.has(order, OrderFlag.STANDBY) || orders.isMarket(order) && isStopLoss(order);
     }
 
     /**
      * Unlinks a take-profit order that is about to close. Its stop inherits the link to the entry order and the part of
      * the hold that it needs.
      */
-    void detach(final EngineOrder takeProfit) {
-        final EngineOrder stop = takeProfit.linked;
-        takeProfit.linked = null;
-        stop.linked = null;
-        if (stop.isExit()) {
+    void detach(final int takeProfit) {
+        final int stop = terms.unlink(takeProfit);
+        if (lists.isExit(stop)) {
             exits.promote(stop, takeProfit);
         }
 
-        final long hold = stop.worstHold();
-        takeProfit.hold(takeProfit.hold - hold);
-        stop.hold(hold);
+        final long hold = funds.worstHold(stop);
+        funds.changeHold(takeProfit, orders.hold(takeProfit) - hold);
+        funds.changeHold(stop, hold);
         state.openQuantities.recount(stop);
     }
 
@@ -82,15 +93,14 @@ public final class StopLosses {
      *
      * @return the stop; null if there is none, or if nothing is left for it to protect.
      */
-    EngineOrder shrinkStopOf(final EngineOrder order, final long lots) {
-        final EngineOrder stop = order.linked;
-        if (stop == null || !stop.has(OrderFlag.PERSISTENT) || stop.leaves() <= lots) {
-            return null;
+    int shrinkStopOf(final int order, final long lots) {
+        final int stop = terms.linked(order);
+        if (stop == NO_ORDER || !orders.has(stop, OrderFlag.PERSISTENT) || orders.leaves(stop) <= lots) {
+            return NO_ORDER;
         }
-        stop.quantityLots -= lots;
-        stop.instrument.triggers.resize(stop, stop.leaves() - lots);
-        order.rehold();
-        if (order.leaves() == 0) {
+        orders.instrument(stop).triggers.resize(stop, orders.leaves(stop) - lots);
+        funds.rehold(order);
+        if (orders.leaves(order) == 0) {
             // The take-profit order is filled but the stop still has open quantity. This happens if self-trade
             // prevention or reduce-only has reduced the take-profit order.
             detach(order);
@@ -98,20 +108,20 @@ public final class StopLosses {
         return stop;
     }
 
-    void reportShrunk(final EngineOrder stop, final long lots) {
-        final long oldLeaves = stop.leaves() + lots;
-        events.amended(stop, stop.price(), oldLeaves, oldLeaves, true);
+    void reportShrunk(final int stop, final long lots) {
+        final long oldLeaves = orders.leaves(stop) + lots;
+        events.amended(stop, orders.price(stop), oldLeaves, oldLeaves, true);
     }
 
     /** Reports that a stop-loss has left the order book, and puts it on standby. */
-    void withdraw(final EngineOrder stop) {
-        events.amended(stop, stop.price(), stop.leaves(), stop.leaves(), false);
+    void withdraw(final int stop) {
+        events.amended(stop, orders.price(stop), orders.leaves(stop), orders.leaves(stop), false);
         standBy(stop);
     }
 
-    void standBy(final EngineOrder stop) {
-        stop.flags |= OrderFlag.STANDBY;
-        stop.instrument.triggers.addStandby(stop);
+    void standBy(final int stop) {
+        orders.addFlags(stop, OrderFlag.STANDBY);
+        orders.instrument(stop).triggers.addStandby(stop);
         state.openQuantities.recount(stop);
     }
 }

@@ -1,29 +1,41 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.book.AuctionListener;
-import io.unidatum.exchange.book.MatchListener;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.events.TradeEvents;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountPosition;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderExtras;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
  * Settles each match: updates both sides' fees, balances, holds and positions, credits the fee account, writes the
  * Trade event and closes a filled maker. Also handles the book's refill, self-trade and reduce-only callbacks.
  */
-public final class TradeSettlement implements MatchListener<EngineOrder>, AuctionListener<EngineOrder> {
+public final class TradeSettlement implements IndexedListener {
     private final ExchangeState state;
+    private final OrderExtras extras;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
+    private final Balances balances;
     private final TradeEvents events;
     private final SpecialOrderEvents specialEvents;
     private final OrderExecution execution;
     private final FirmVolumes volumes;
     /** An OCO stop leg whose cancellation is deferred until the iceberg that its limit leg traded with has refilled. */
-    private EngineOrder endingLeg;
+    private int endingLeg;
 
     public TradeSettlement(
             final ExchangeState state,
@@ -32,6 +44,12 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
             final OrderExecution execution,
             final FirmVolumes volumes) {
         this.state = state;
+        this.extras = state.extras;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
+        this.balances = state.balances;
         this.events = events;
         this.specialEvents = specialEvents;
         this.execution = execution;
@@ -39,12 +57,12 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
     }
 
     @Override
-    public void beforeMatch(final EngineOrder resting) {
-        state.barrier.preserve(resting);
+    public void beforeMatch(final int resting) {
+        state.barrier.preserveOrder(resting);
     }
 
     @Override
-    public void onMatch(final EngineOrder maker, final EngineOrder taker, final long ticks, final long lots) {
+    public void onMatch(final int maker, final int taker, final long ticks, final long lots) {
         trade(maker, taker, ticks, lots, false);
         restOrClose(maker);
     }
@@ -54,49 +72,42 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
      * order is reported as the maker.
      */
     @Override
-    public void onAuctionMatch(final EngineOrder bid, final EngineOrder ask, final long ticks, final long lots) {
-        final boolean bidIsOlder = bid.id < ask.id;
-        final EngineOrder maker = bidIsOlder ? bid : ask;
-        final EngineOrder taker = bidIsOlder ? ask : bid;
+    public void onAuctionMatch(final int bid, final int ask, final long ticks, final long lots) {
+        final boolean bidIsOlder = orders.id(bid) < orders.id(ask);
+        final int maker = bidIsOlder ? bid : ask;
+        final int taker = bidIsOlder ? ask : bid;
         trade(maker, taker, ticks, lots, true);
         restOrClose(maker);
         restOrClose(taker);
     }
 
-    private void trade(
-            final EngineOrder maker,
-            final EngineOrder taker,
-            final long ticks,
-            final long lots,
-            final boolean auction) {
-        final Instrument instrument = maker.instrument;
+    private void trade(final int maker, final int taker, final long ticks, final long lots, final boolean auction) {
+        final Instrument instrument = orders.instrument(maker);
         final long quantity = instrument.quantity(lots);
         // This cannot overflow, because it is at most the maker's notional, which was checked on acceptance.
         final long notional = ticks * lots * instrument.notionalPerTickLot;
-        final long takerFee = taker.addFill(notional, auction);
-        final long rebate = maker.makerRate < 0 && !auction ? maker.addRebate(notional, takerFee) : 0;
-        final long makerFee = maker.addFill(notional, true) - rebate;
+        final long takerFee = extras.addFill(taker, lots, notional, auction);
+        final long rebate = orders.makerRate(maker) < 0 && !auction ? extras.addRebate(maker, notional, takerFee) : 0;
+        final long makerFee = extras.addFill(maker, lots, notional, true) - rebate;
 
-        settle(maker, quantity, notional, makerFee);
-        settle(taker, quantity, notional, takerFee);
-        if (maker.special && maker.list != null) {
+        settle(maker, instrument, quantity, notional, makerFee);
+        settle(taker, instrument, quantity, notional, takerFee);
+        if (lists.contains(maker)) {
             execution.exits().onFill(maker, lots);
         }
-        if (taker.special && taker.list != null) {
+        if (lists.contains(taker)) {
             execution.exits().onFill(taker, lots);
         }
         final StopLosses stopLosses = execution.stopLosses();
-        final EngineOrder makersStop = maker.special ? stopLosses.shrinkStopOf(maker, lots) : null;
-        final EngineOrder takersStop = taker.special ? stopLosses.shrinkStopOf(taker, lots) : null;
-        state.feeAccount().addAvailable(instrument.quote, makerFee + takerFee);
+        final int makersStop = orders.isSpecial(maker) ? stopLosses.shrinkStopOf(maker, lots) : NO_ORDER;
+        final int takersStop = orders.isSpecial(taker) ? stopLosses.shrinkStopOf(taker, lots) : NO_ORDER;
+        balances.addAvailable(state.feeAccount(), instrument.quote, makerFee + takerFee);
         instrument.traded(ticks);
         if (state.tracksPositions()) {
-            state.positions.of(maker).position.fill(maker.isBuy(), quantity, notional);
-            state.positions.of(taker).position.fill(taker.isBuy(), quantity, notional);
-            state.positions.recount(maker.position);
-            state.positions.recount(taker.position);
-            if (maker.position.protection != null && !auction && wasQuote(maker, makersStop)) {
-                execution.protections().onFill(maker.position.protection, quantity);
+            final AccountPosition makersPosition = fillPosition(maker, instrument, quantity, notional);
+            fillPosition(taker, instrument, quantity, notional);
+            if (makersPosition.protection != null && !auction && wasQuote(maker, makersStop)) {
+                execution.protections().onFill(makersPosition.protection, quantity);
             }
         }
 
@@ -111,16 +122,16 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
                 takerFee,
                 auction,
                 state.fees.volumeAsset() == 0 ? 0 : volumes.count(maker, taker, quantity, notional));
-        if (makersStop != null) {
+        if (makersStop != NO_ORDER) {
             stopLosses.reportShrunk(makersStop, lots);
         }
-        if (takersStop != null) {
+        if (takersStop != NO_ORDER) {
             stopLosses.reportShrunk(takersStop, lots);
         }
-        if (maker.special && maker.linked != null && makersStop == null) {
+        if (terms.linked(maker) != NO_ORDER && makersStop == NO_ORDER) {
             cancelOtherLeg(maker, taker);
         }
-        if (taker.special && taker.linked != null && takersStop == null) {
+        if (terms.linked(taker) != NO_ORDER && takersStop == NO_ORDER) {
             cancelOtherLeg(taker, maker);
         }
     }
@@ -129,24 +140,22 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
      * Whether the maker was a quote before this fill. The last fill of a take-profit order unlinks it from a stop that
      * stays open, after which it looks like a quote. Encoding version 9 counts that fill, and its logs must replay.
      */
-    private boolean wasQuote(final EngineOrder maker, final EngineOrder shrunkStop) {
-        return maker.isQuote() && (shrunkStop == null || !state.tellsExitsFromQuotes());
+    private boolean wasQuote(final int maker, final int shrunkStop) {
+        return lists.isQuote(maker) && (shrunkStop == NO_ORDER || !state.tellsExitsFromQuotes());
     }
 
     /** Cancels the stop leg of an OCO whose limit leg has traded, after any pending refill of the counterparty. */
-    private void cancelOtherLeg(final EngineOrder leg, final EngineOrder counterpart) {
-        final EngineOrder stopLeg = leg.linked;
-        leg.linked = null;
-        stopLeg.linked = null;
-        if (counterpart.leaves() != 0 && counterpart.isResting() && counterpart.visible() == 0) {
+    private void cancelOtherLeg(final int leg, final int counterpart) {
+        final int stopLeg = terms.unlink(leg);
+        if (orders.leaves(counterpart) != 0 && orders.isResting(counterpart) && orders.visible(counterpart) == 0) {
             endingLeg = stopLeg;
         } else {
             execution.cancel(stopLeg, CancelReason.OCO, null);
         }
     }
 
-    private void restOrClose(final EngineOrder order) {
-        if (order.leaves() == 0) {
+    private void restOrClose(final int order) {
+        if (orders.leaves(order) == 0) {
             execution.close(order);
         } else {
             state.openQuantities.recount(order);
@@ -154,18 +163,17 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
     }
 
     @Override
-    public void onRefill(final EngineOrder maker) {
-        maker.instrument.onQueued(maker);
+    public void onRefill(final int maker) {
+        orders.instrument(maker).onQueued(maker);
         specialEvents.refilled(maker);
-        if (endingLeg != null) {
+        if (endingLeg != NO_ORDER) {
             execution.cancel(endingLeg, CancelReason.OCO, null);
-            endingLeg = null;
+            endingLeg = NO_ORDER;
         }
     }
 
     @Override
-    public void onSelfTrade(
-            final EngineOrder maker, final EngineOrder taker, final long makerQuantity, final long takerQuantity) {
+    public void onSelfTrade(final int maker, final int taker, final long makerQuantity, final long takerQuantity) {
         if (takerQuantity == 0) {
             if (execution.stopLosses().outlivesSelfTrade(maker, taker)) {
                 execution.stopLosses().withdraw(maker);
@@ -174,9 +182,8 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
             }
             return;
         }
-        final long displayed = maker.instrument.book.withdrawn(maker.side());
-        if (maker.leaves() == 0) {
-            maker.quantityLots -= makerQuantity;
+        final long displayed = orders.instrument(maker).book.withdrawn(orders.side(maker));
+        if (orders.leaves(maker) == 0) {
             execution.endEmpty(maker, CancelReason.SELF_TRADE, makerQuantity, displayed);
         } else {
             execution.reduced(maker, CancelReason.SELF_TRADE, makerQuantity, displayed);
@@ -185,48 +192,51 @@ public final class TradeSettlement implements MatchListener<EngineOrder>, Auctio
     }
 
     @Override
-    public long allowed(final EngineOrder order) {
-        return ReduceOnly.allowedLots(state.positions, order);
+    public long allowed(final int order) {
+        return ReduceOnly.allowedLots(state, order);
     }
 
     /** Positions belong to accounts. Earlier versions used the firm, and their logs must replay unchanged. */
     @Override
-    public long positionKey(final EngineOrder order) {
-        return state.guardsPositionsByAccount() ? order.account.id : order.owner();
+    public long positionKey(final int order) {
+        return state.guardsPositionsByAccount() ? orders.account(order) : orders.owner(order);
     }
 
     @Override
-    public void onGuarded(final EngineOrder order, final long quantity) {
-        if (order.isResting()) {
-            final long displayed = order.instrument.book.withdrawn(order.side());
+    public void onGuarded(final int order, final long quantity) {
+        if (orders.isResting(order)) {
+            final long displayed = orders.instrument(order).book.withdrawn(orders.side(order));
             execution.reduced(order, CancelReason.REDUCE_ONLY, quantity, displayed);
         } else {
             execution.end(order, CancelReason.REDUCE_ONLY, true, null);
         }
     }
 
-    private void settle(final EngineOrder order, final long quantity, final long notional, final long orderFee) {
-        final Account account = order.account;
-        final Asset base = order.instrument.base;
-        final Asset quote = order.instrument.quote;
-        final long hold = order.holdAfterFill();
-        final long released = order.hold - hold;
-        order.hold(hold);
-        if (order.spendingLimit != null) {
-            order.spendingLimit.spend(order.isBuy() ? notional + orderFee : quantity, state.time);
+    private void settle(
+            final int order, final Instrument instrument, final long quantity, final long notional, final long fee) {
+        final int account = orders.account(order);
+        final long hold = funds.holdAfterFill(order);
+        final long released = orders.hold(order) - hold;
+        funds.changeHold(order, hold);
+        final KeySpendingLimit spendingLimit = funds.spendingLimit(order);
+        if (spendingLimit != null) {
+            spendingLimit.spend(orders.isBuy(order) ? notional + fee : quantity, state.time);
         }
-        if (order.isBuy()) {
-            account.takeHeld(quote, released);
-            account.addAvailable(quote, released - notional - orderFee);
-            account.addAvailable(base, quantity);
+        if (orders.isBuy(order)) {
+            balances.add(account, instrument.quote, released - notional - fee, -released);
+            balances.addAvailable(account, instrument.base, quantity);
         } else {
-            account.takeHeld(base, released);
-            account.addAvailable(quote, notional - orderFee);
-            if (released != quantity) {
-                // Release the excess. An OCO limit leg that was reduced holds more than its own quantity, because its
-                // hold also covers the other leg.
-                account.addAvailable(base, released - quantity);
-            }
+            // An OCO limit leg that was reduced releases more than it sells, because its hold covers the other leg too.
+            balances.add(account, instrument.base, released - quantity, -released);
+            balances.addAvailable(account, instrument.quote, notional - fee);
         }
+    }
+
+    private AccountPosition fillPosition(
+            final int order, final Instrument instrument, final long quantity, final long notional) {
+        final AccountPosition position = state.positions.obtain(orders.account(order), instrument);
+        position.position.fill(orders.isBuy(order), quantity, notional);
+        state.positions.recount(position);
+        return position;
     }
 }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.matching;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
@@ -7,11 +9,12 @@ import io.unidatum.exchange.engine.events.OrderEvents;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.TriggerBook;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
@@ -22,6 +25,9 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
  */
 public final class TriggerCascade {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final OrderFunds funds;
     private final OrderEvents orderEvents;
     private final SpecialOrderEvents events;
     private final OrderExecution execution;
@@ -41,6 +47,9 @@ public final class TriggerCascade {
             final OrderExecution execution,
             final Exits exits) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.funds = state.funds;
         this.orderEvents = orderEvents;
         this.events = events;
         this.execution = execution;
@@ -48,10 +57,10 @@ public final class TriggerCascade {
     }
 
     /** Elects a waiting order if the last price has already reached its trigger. */
-    public void electIfReached(final EngineOrder order) {
-        final Instrument instrument = order.instrument;
+    public void electIfReached(final int order) {
+        final Instrument instrument = orders.instrument(order);
         final long lastTicks = instrument.ticks(instrument.lastPrice);
-        if (lastTicks != 0 && TriggerBook.isReached(order, lastTicks)) {
+        if (lastTicks != 0 && instrument.triggers.isReached(order, lastTicks)) {
             instrument.triggers.elect(order);
             resume(instrument);
         }
@@ -102,8 +111,8 @@ public final class TriggerCascade {
                     && !instrument.isClosedByPurge()) {
                 execution.entrants().show(instrument, outcome);
             }
-            EngineOrder order = instrument.triggers.next(instrument.book);
-            while (order != null && mayRun(instrument)) {
+            int order = instrument.triggers.next(instrument.book);
+            while (order != NO_ORDER && mayRun(instrument)) {
                 fire(order, outcome);
                 exits.catchUp(outcome);
                 order = instrument.triggers.next(instrument.book);
@@ -116,24 +125,24 @@ public final class TriggerCascade {
     }
 
     /** Executes an elected order from the queue, or an order that was on standby. */
-    void fire(final EngineOrder order, final Outcome outcome) {
+    void fire(final int order, final Outcome outcome) {
         if (state.overdue.mayExist() && execution.overdueRemoval().remove(order)) {
             return;
         }
-        state.barrier.preserve(order);
-        if (!order.isConditional() && order.isMarket() && state.remeasuresBandOfMarketExits()) {
+        state.barrier.preserveOrder(order);
+        if (!orders.isConditional(order) && orders.isMarket(order) && state.remeasuresBandOfMarketExits()) {
             measureBand(order);
         }
-        order.instrument.triggers.remove(order);
-        if (!order.isConditional()) {
+        orders.instrument(order).triggers.remove(order);
+        if (!orders.isConditional(order)) {
             execution.execute(order, ignoredOutcome);
             return;
         }
-        if (!order.has(OrderFlag.SUSPENDED)) {
+        if (!orders.has(order, OrderFlag.SUSPENDED)) {
             trigger(order, outcome);
         }
-        order.flags &= ~OrderFlag.INTERRUPTED;
-        execution.execute(order, order.id == outcome.orderId ? outcome : ignoredOutcome);
+        orders.removeFlags(order, OrderFlag.INTERRUPTED);
+        execution.execute(order, orders.id(order) == outcome.orderId ? outcome : ignoredOutcome);
     }
 
     /**
@@ -146,13 +155,16 @@ public final class TriggerCascade {
                 : OrderRules.acceptsTriggeredOrders(instrument);
     }
 
-    private void trigger(final EngineOrder order, final Outcome outcome) {
-        exits.onExit(order.holder());
-        order.reopen(order.isMarket() ? protectionFrom(order, order.stopTicks) : order.price(), order.leaves());
-        if (order.linked != null && !execution.stopLosses().outlivesTrigger(order.linked)) {
+    private void trigger(final int order, final Outcome outcome) {
+        exits.onExit(terms.holder(order));
+        orders.reopen(
+                order,
+                orders.isMarket(order) ? protectionFrom(order, terms.stopTicks(order)) : orders.price(order),
+                orders.leaves(order));
+        if (terms.linked(order) != NO_ORDER && !execution.stopLosses().outlivesTrigger(terms.linked(order))) {
             takeOver(order, outcome);
         } else {
-            order.rehold();
+            funds.rehold(order);
         }
         events.triggered(order);
         // Process pending exit updates first. Otherwise an exit order could trade against the remainder of its entry
@@ -161,39 +173,42 @@ public final class TriggerCascade {
     }
 
     /** Recomputes the protection price of an activated market exit from the current order book. */
-    private void measureBand(final EngineOrder order) {
+    private void measureBand(final int order) {
         if (state.overdue.mayExist()) {
             execution
                     .overdueRemoval()
-                    .clearTop(order.instrument, order.account, order.side(), OverdueRemoval.anyPrice(order.side()));
+                    .clearTop(
+                            orders.instrument(order),
+                            orders.account(order),
+                            orders.side(order),
+                            OverdueRemoval.anyPrice(orders.side(order)));
         }
-        final PriceLevel best = order.instrument.book.best(order.side().opposite());
-        final long oldTicks = order.price();
+        final PriceLevel best =
+                orders.instrument(order).book.best(orders.side(order).opposite());
+        final long oldTicks = orders.price(order);
         final long ticks = best == null ? oldTicks : protectionFrom(order, best.price());
         if (ticks != oldTicks) {
-            order.reopen(ticks, order.leaves());
-            order.rehold();
-            orderEvents.amended(order, oldTicks, order.leaves(), order.leaves(), true);
+            orders.reopen(order, ticks, orders.leaves(order));
+            funds.rehold(order);
+            orderEvents.amended(order, oldTicks, orders.leaves(order), orders.leaves(order), true);
         }
     }
 
     /** Returns the protection price for a reference price. A buy is capped at the price that its hold covers. */
-    private static long protectionFrom(final EngineOrder order, final long referenceTicks) {
-        final long ticks = ProtectionPrice.ticks(order.instrument, order.side(), referenceTicks);
-        if (!order.isBuy()) {
+    private long protectionFrom(final int order, final long referenceTicks) {
+        final long ticks = ProtectionPrice.ticks(orders.instrument(order), orders.side(order), referenceTicks);
+        if (!orders.isBuy(order)) {
             return ticks;
         }
-        return ticks == Money.OVERFLOW ? order.price() : Math.min(ticks, order.price());
+        return ticks == Money.OVERFLOW ? orders.price(order) : Math.min(ticks, orders.price(order));
     }
 
     /** Moves the required part of the pair's hold to the triggered leg, then cancels the other leg to free the rest. */
-    private void takeOver(final EngineOrder order, final Outcome outcome) {
-        final EngineOrder other = order.linked;
-        order.linked = null;
-        other.linked = null;
-        final long hold = order.worstHold();
-        other.hold(other.hold + order.hold - hold);
-        order.hold(hold);
-        execution.cancel(other, CancelReason.OCO, other.id == outcome.orderId ? outcome : null);
+    private void takeOver(final int order, final Outcome outcome) {
+        final int other = terms.unlink(order);
+        final long hold = funds.worstHold(order);
+        funds.changeHold(other, orders.hold(other) + orders.hold(order) - hold);
+        funds.changeHold(order, hold);
+        execution.cancel(other, CancelReason.OCO, orders.id(other) == outcome.orderId ? outcome : null);
     }
 }

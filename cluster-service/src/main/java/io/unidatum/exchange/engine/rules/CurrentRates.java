@@ -1,8 +1,10 @@
 package io.unidatum.exchange.engine.rules;
 
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.OrderExtras;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 
 /**
  * Applies the firm's current fee rates to an order that is enlarged. Otherwise a customer could keep enlarging one open
@@ -10,35 +12,46 @@ import io.unidatum.exchange.engine.state.ExchangeState;
  */
 public final class CurrentRates {
     private final ExchangeState state;
+    private final OrderExtras extras;
+    private final OrderRecords orders;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
 
     public CurrentRates(final ExchangeState state) {
         this.state = state;
+        this.extras = state.extras;
+        this.orders = state.orders;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
     }
 
     /** Returns the hold that an open order would need at a new price and open quantity, including any rate change. */
-    public long holdFor(final EngineOrder order, final long ticks, final long lots) {
+    public long holdFor(final int order, final long ticks, final long lots) {
         if (!isRepriced(order, lots)) {
-            return order.holdFor(ticks, lots);
+            return funds.holdFor(order, ticks, lots);
         }
-        final int makerRate = order.makerRate;
-        final int takerRate = order.takerRate;
+        final int makerRate = orders.makerRate(order);
+        final int takerRate = orders.takerRate(order);
         beforeResize(order, lots);
-        final long hold = order.holdFor(ticks, lots);
-        order.changeRates(makerRate, takerRate);
+        final long hold = funds.holdFor(order, ticks, lots);
+        extras.changeRates(order, makerRate, takerRate);
         return hold;
     }
 
     /** Updates the rates if the order grows. Call before changing its open quantity at the owner's request. */
-    public void beforeResize(final EngineOrder order, final long lots) {
+    public void beforeResize(final int order, final long lots) {
         if (isRepriced(order, lots)) {
-            final Account master = order.account.master;
-            order.changeRates(
-                    state.fees.makerRate(order.instrument.id, master.feeTier, master.earnedTier),
-                    state.fees.takerRate(order.instrument.id, master.feeTier, master.earnedTier));
+            final int master = accounts.master(orders.account(order));
+            extras.changeRates(
+                    order,
+                    state.fees.makerRate(
+                            orders.instrument(order).id, accounts.feeTier(master), accounts.earnedTier(master)),
+                    state.fees.takerRate(
+                            orders.instrument(order).id, accounts.feeTier(master), accounts.earnedTier(master)));
         }
     }
 
-    private boolean isRepriced(final EngineOrder order, final long lots) {
-        return lots > order.leaves() && state.repricesEnlargedOrders();
+    private boolean isRepriced(final int order, final long lots) {
+        return lots > orders.leaves(order) && state.repricesEnlargedOrders();
     }
 }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine.rules;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.OrderFlag;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -32,10 +32,10 @@ public final class MarketAccess {
     }
 
     /** Checks a new order against the best price level on the opposite side, which is null if that side is empty. */
-    public static RejectReason checkNew(final EngineOrder order, final PriceLevel best) {
-        final boolean takes =
-                !order.has(OrderFlag.POST_ONLY) && wouldTake(order.instrument, best, order.side(), order.price());
-        return check(order.instrument, order.isConditional(), order.mayRest, takes);
+    public static RejectReason checkNew(final OrderRecords orders, final int order, final PriceLevel best) {
+        final boolean takes = !orders.has(order, OrderFlag.POST_ONLY)
+                && wouldTake(orders.instrument(order), best, orders.side(order), orders.price(order));
+        return check(orders.instrument(order), orders.isConditional(order), orders.mayRest(order), takes);
     }
 
     private static RejectReason check(
@@ -59,16 +59,17 @@ public final class MarketAccess {
      * @return NONE, or the reject reason.
      */
     public static RejectReason checkAmend(
-            final EngineOrder order,
+            final OrderRecords orders,
+            final int order,
             final boolean postOnly,
             final boolean waits,
             final boolean keepsPriority,
             final long newTicks) {
-        final Instrument instrument = order.instrument;
+        final Instrument instrument = orders.instrument(order);
         if (keepsPriority && instrument.status != InstrumentStatus.HALTED) {
             return RejectReason.NONE;
         }
-        return checkNew(instrument, waits, true, postOnly, order.side(), newTicks);
+        return checkNew(instrument, waits, true, postOnly, orders.side(order), newTicks);
     }
 
     /** Whether an order at this price would trade immediately against the best opposite level. */

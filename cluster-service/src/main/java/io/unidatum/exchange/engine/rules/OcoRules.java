@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.rules;
 
 import io.unidatum.exchange.engine.base.Ascii;
-import io.unidatum.exchange.engine.state.ClientOrderId;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.SelfTrades;

@@ -3,8 +3,8 @@ package io.unidatum.exchange.engine.rules;
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Money;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 
 /**
  * Limits how far an instrument can trade from its reference price before it halts. The reference is the last price at
@@ -18,29 +18,29 @@ public final class PriceCollar {
      * Returns the worst price at which an order may trade: the tighter of its own limit and the collar. Call before
      * each execution in an instrument that has a collar.
      */
-    public static long worstTicks(final EngineOrder order, final long commandNumber) {
-        final Instrument instrument = order.instrument;
+    public static long worstTicks(final OrderRecords orders, final int order, final long commandNumber) {
+        final Instrument instrument = orders.instrument(order);
         if (instrument.collarCommand != commandNumber) {
             instrument.collarCommand = commandNumber;
             instrument.collarReference = instrument.lastPrice;
         }
         final long reference = instrument.collarReference;
         if (instrument.collar == 0 || reference == 0) {
-            return order.price();
+            return orders.price(order);
         }
         final long width = Money.share(reference, instrument.collar);
         final long highest = Money.addSaturating(reference, width) / instrument.tickSize;
         final long lowest = -Math.floorDiv(width - reference, instrument.tickSize);
         // The collar applies in both directions. If the best opposite price is too favourable, nothing trades.
-        final PriceLevel best = instrument.book.best(order.side().opposite());
-        if (order.side() == BookSide.BUY) {
+        final PriceLevel best = instrument.book.best(orders.side(order).opposite());
+        if (orders.side(order) == BookSide.BUY) {
             return best != null && best.price() < lowest
-                    ? Math.min(order.price(), best.price() - 1)
-                    : Math.min(order.price(), highest);
+                    ? Math.min(orders.price(order), best.price() - 1)
+                    : Math.min(orders.price(order), highest);
         }
         return best != null && best.price() > highest
-                ? Math.max(order.price(), best.price() + 1)
-                : Math.max(order.price(), lowest);
+                ? Math.max(orders.price(order), best.price() + 1)
+                : Math.max(orders.price(order), lowest);
     }
 
     /**
@@ -48,13 +48,16 @@ public final class PriceCollar {
      *
      * @param order a matched order that has open quantity and is not resting.
      */
-    public static boolean hasStopped(final EngineOrder order, final long worstTicks) {
-        return worstTicks != order.price() && reaches(order);
+    public static boolean hasStopped(final OrderRecords orders, final int order, final long worstTicks) {
+        return worstTicks != orders.price(order) && reaches(orders, order);
     }
 
-    private static boolean reaches(final EngineOrder order) {
-        final PriceLevel best = order.instrument.book.best(order.side().opposite());
+    private static boolean reaches(final OrderRecords orders, final int order) {
+        final PriceLevel best =
+                orders.instrument(order).book.best(orders.side(order).opposite());
         return best != null
-                && (order.side() == BookSide.BUY ? best.price() <= order.price() : best.price() >= order.price());
+                && (orders.side(order) == BookSide.BUY
+                        ? best.price() <= orders.price(order)
+                        : best.price() >= orders.price(order));
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
+import io.unidatum.exchange.engine.state.AccountRecords;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -17,10 +17,11 @@ final class AccountCapture implements SnapshotCapture.Scan {
     private final ProtectionSnapshotWriter protections;
     private final FeeSnapshot fees;
     private final MakerSnapshot makers;
+    private final Balances.Visitor balanceCopier = this::copyBalance;
     private final BitSet copied;
-    private final int count;
+    private final int end;
     private final long time;
-    private int nextSlot;
+    private int next;
 
     AccountCapture(
             final ExchangeState state,
@@ -31,21 +32,23 @@ final class AccountCapture implements SnapshotCapture.Scan {
         this.output = output;
         this.key = key;
         this.totals = totals;
-        accounts = new AccountSnapshotWriter(output);
-        protections = new ProtectionSnapshotWriter(output);
+        accounts = new AccountSnapshotWriter(state, output);
+        protections = new ProtectionSnapshotWriter(state, output);
         fees = new FeeSnapshot(state);
         makers = new MakerSnapshot(state);
-        count = state.accounts.size();
-        copied = new BitSet(count);
+        next = state.accounts.firstRecord();
+        end = state.accounts.endRecord();
+        copied = new BitSet(AccountRecords.number(end));
         time = state.time;
     }
 
     @Override
     public boolean step() {
-        if (nextSlot == count) {
+        if (next == end) {
             return false;
         }
-        copyOnce(state.accounts.inSlot(nextSlot++));
+        copyOnce(next);
+        next = state.accounts.recordAfter(next);
         return true;
     }
 
@@ -53,45 +56,45 @@ final class AccountCapture implements SnapshotCapture.Scan {
      * Copies an account and its master into the snapshot. The master is included because a sub-account's orders change
      * the master's rate limit window and trading volume.
      */
-    void preserve(final Account account) {
+    void preserve(final int account) {
         copyOnce(account);
-        copyOnce(account.master);
+        copyOnce(state.accounts.master(account));
     }
 
-    private void copyOnce(final Account account) {
-        if (account.slot < count && !copied.get(account.slot)) {
-            copied.set(account.slot);
+    private void copyOnce(final int account) {
+        if (account < end && !copied.get(AccountRecords.number(account))) {
+            copied.set(AccountRecords.number(account));
             copy(account);
-            copyBalances(account);
+            state.balances.forEach(account, balanceCopier);
             copyPositions(account);
         }
     }
 
-    private void copy(final Account account) {
-        key.set(account.id, 0);
-        accounts.account(account, state.deadlines.deadManTimers.time(account));
+    private void copy(final int account) {
+        key.set(state.accounts.id(account), 0);
+        accounts.account(account, state.deadManTimers.deadline(account));
         protections.connections(account);
-        if (account.deadManCoversFirm) {
+        if (state.deadManTimers.coversFirm(account)) {
             accounts.firmTimer(account);
         }
-        if (account.volume != null) {
-            fees.writeFirm(output, account.volume);
-            fees.writeDays(output, account.volume, time);
+        if (state.details.volume(account) != null) {
+            fees.writeFirm(output, state.details.volume(account));
+            fees.writeDays(output, state.details.volume(account), time);
         }
     }
 
-    private void copyBalances(final Account account) {
-        for (int place = account.firstBalance(); place != Balances.END; place = account.nextBalance(place)) {
-            final Asset asset = state.assets.inSlot(account.assetSlotAt(place));
-            key.set(account.id, asset.id);
-            accounts.balance(account, asset);
-            totals.onBalance(asset, account.availableAt(place), account.heldAt(place));
-        }
+    private void copyBalance(final int account, final int assetSlot, final long available, final long held) {
+        final Asset asset = state.assets.inSlot(assetSlot);
+        key.set(state.accounts.id(account), asset.id);
+        accounts.balance(account, asset);
+        totals.onBalance(asset, available, held);
     }
 
-    private void copyPositions(final Account account) {
-        for (AccountPosition position = account.firstPosition; position != null; position = position.next) {
-            key.set(account.id, position.instrument.id);
+    private void copyPositions(final int account) {
+        for (AccountPosition position = state.details.firstPosition(account);
+                position != null;
+                position = position.next) {
+            key.set(state.accounts.id(account), position.instrument.id);
             if (position.hasPositionOrLimits()) {
                 protections.position(position);
             }

@@ -1,13 +1,12 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.RequestWheel;
@@ -78,13 +77,11 @@ final class AccountSnapshotReader {
 
     /** Sorts each account's orders, and checks that held balances equal the holds of open orders and withdrawals. */
     void finish() {
-        for (final Account each : state.accounts.sorted()) {
+        for (final int each : state.accounts.sorted()) {
             state.accountOrders.sort(each);
             // Recount now that the OCO legs are linked, because a pair counts only once.
             state.openQuantities.recountAll(each);
-            for (int place = each.firstBalance(); place != Balances.END; place = each.nextBalance(place)) {
-                held[each.assetSlotAt(place)] += each.heldAt(place);
-            }
+            state.balances.forEach(each, (owner, slot, available, amount) -> held[slot] += amount);
         }
         for (final Withdrawal each : state.withdrawals.sorted()) {
             held[each.asset().slot] -= each.hold();
@@ -96,54 +93,56 @@ final class AccountSnapshotReader {
     }
 
     private void readAccount() {
-        final Account restored = obtain(account.account());
+        final int restored = obtain(account.account());
         if (account.actingVersion() >= AccountStateDecoder.masterAccountSinceVersion()
                 && account.masterAccount() != 0) {
-            obtain(account.masterAccount()).adopt(restored);
-            restored.name =
-                    new FixedText().read(account.buffer(), account.offset() + AccountStateDecoder.nameEncodingOffset());
+            state.accounts.adopt(obtain(account.masterAccount()), restored);
+            state.details.name(
+                    restored,
+                    new FixedText()
+                            .read(account.buffer(), account.offset() + AccountStateDecoder.nameEncodingOffset()));
         }
-        restored.sequence = account.accountSequence();
-        restored.blocked = account.status() == AccountStatus.BLOCKED;
-        restored.feeTier = account.feeTier();
-        restored.maxOpenOrders = (int) account.maxOpenOrders();
-        restored.maxOrdersPerSecond = (int) account.maxOrdersPerSecond();
-        restored.rateWindowStart = account.rateWindowStart();
-        restored.rateWindowCount = (int) account.rateWindowCount();
+        state.accounts.sequence(restored, account.accountSequence());
+        state.accounts.blocked(restored, account.status() == AccountStatus.BLOCKED);
+        state.accounts.feeTier(restored, account.feeTier());
+        state.accounts.maxOpenOrders(restored, (int) account.maxOpenOrders());
+        state.accounts.maxOrdersPerSecond(restored, (int) account.maxOrdersPerSecond());
+        state.accounts.rateWindow(restored, account.rateWindowStart(), (int) account.rateWindowCount());
         if (account.actingVersion() > 0) {
             readVersion1(restored);
         }
     }
 
     /** Finds or creates an account. A sub-account can refer to a master with a higher id that has not been read yet. */
-    private Account obtain(final long id) {
-        final Account known = state.accounts.get(id);
-        return known == null ? state.accounts.create(id) : known;
+    private int obtain(final long id) {
+        final int known = state.accounts.get(id);
+        return known == NO_ACCOUNT ? state.accounts.create(id) : known;
     }
 
-    private void readVersion1(final Account restored) {
+    private void readVersion1(final int restored) {
         rules.set(
                 restored,
                 null,
                 RiskLimits.of(account.maxOrderQuantity(), account.maxOrderNotional(), account.maxPosition()));
-        restored.deadManTimeoutNs = account.deadManTimeout();
+
         if (account.deadManDeadline() != 0) {
-            state.deadlines.deadManTimers.set(restored, account.deadManDeadline());
+            state.deadManTimers.start(restored, account.deadManTimeout(), false, account.deadManDeadline());
         }
     }
 
     private void readFirmTimer(final FirmTimerStateDecoder timer) {
-        final Account master = state.accounts.get(timer.account());
-        check(master != null, "a dead-man timer belongs to an unknown account");
-        master.deadManCoversFirm = true;
+        final int master = state.accounts.get(timer.account());
+        check(master != NO_ACCOUNT, "a dead-man timer belongs to an unknown account");
+        state.deadManTimers.start(
+                master, state.deadManTimers.timeoutNs(master), true, state.deadManTimers.deadline(master));
     }
 
     private void readBalance() {
-        final Account owner = state.accounts.get(balance.account());
+        final int owner = state.accounts.get(balance.account());
         final Asset asset = state.assets.get(balance.assetId());
-        check(owner != null && asset != null, "a balance refers to an unknown account or asset");
-        owner.addAvailable(asset, balance.available() + balance.held());
-        owner.hold(asset, balance.held());
+        check(owner != NO_ACCOUNT && asset != null, "a balance refers to an unknown account or asset");
+        state.balances.addAvailable(owner, asset, balance.available() + balance.held());
+        state.balances.hold(owner, asset, balance.held());
         asset.supply += balance.available() + balance.held();
     }
 

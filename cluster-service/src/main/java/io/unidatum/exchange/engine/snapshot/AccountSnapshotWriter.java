@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.AssetRegistry;
 import io.unidatum.exchange.engine.state.Deadlines;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RiskLimits;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
@@ -14,32 +14,37 @@ import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;
 final class AccountSnapshotWriter {
     private final AccountStateEncoder accountState = new AccountStateEncoder();
     private final BalanceStateEncoder balanceState = new BalanceStateEncoder();
+    private final ExchangeState state;
     private final SnapshotOutput output;
 
-    AccountSnapshotWriter(final SnapshotOutput output) {
+    AccountSnapshotWriter(final ExchangeState state, final SnapshotOutput output) {
+        this.state = state;
         this.output = output;
     }
 
     /** Writes an account, including the deadline of its dead-man timer. */
-    void account(final Account account, final long deadManDeadline) {
-        final RiskLimits limits = account.limits;
+    void account(final int account, final long deadManDeadline) {
+        final RiskLimits limits = state.details.limits(account);
         accountState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(account.id)
-                .accountSequence(account.sequence)
-                .status(account.blocked ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
-                .feeTier((short) account.feeTier)
-                .maxOpenOrders(account.maxOpenOrders)
-                .maxOrdersPerSecond(account.maxOrdersPerSecond)
-                .rateWindowStart(account.rateWindowStart)
-                .rateWindowCount(account.rateWindowCount)
+                .account(state.accounts.id(account))
+                .accountSequence(state.accounts.sequence(account))
+                .status(state.accounts.isBlockedItself(account) ? AccountStatus.BLOCKED : AccountStatus.ACTIVE)
+                .feeTier((short) state.accounts.feeTier(account))
+                .maxOpenOrders(state.accounts.maxOpenOrders(account))
+                .maxOrdersPerSecond(state.accounts.maxOrdersPerSecond(account))
+                .rateWindowStart(state.accounts.rateWindowStart(account))
+                .rateWindowCount(state.accounts.rateWindowCount(account))
                 .maxOrderQuantity(limits == null ? 0 : limits.maxOrderQuantity())
                 .maxOrderNotional(limits == null ? 0 : limits.maxOrderNotional())
                 .maxPosition(limits == null ? 0 : limits.maxPosition())
-                .deadManTimeout(account.deadManTimeoutNs)
+                .deadManTimeout(state.deadManTimers.timeoutNs(account))
                 .deadManDeadline(deadManDeadline == Deadlines.NEVER ? 0 : deadManDeadline)
-                .masterAccount(account.isSubAccount() ? account.master.id : 0);
-        account.name.write(output.buffer(), accountState.offset() + AccountStateEncoder.nameEncodingOffset());
+                .masterAccount(
+                        state.accounts.isSubAccount(account) ? state.accounts.id(state.accounts.master(account)) : 0);
+        state.details
+                .name(account)
+                .write(output.buffer(), accountState.offset() + AccountStateEncoder.nameEncodingOffset());
         output.emit(
                 AccountStateEncoder.maxOrderQuantityEncodingOffset(),
                 output.version() >= SnapshotWriter.WITH_FIRMS
@@ -47,28 +52,28 @@ final class AccountSnapshotWriter {
                         : AccountStateEncoder.masterAccountEncodingOffset());
     }
 
-    void balances(final Account account, final AssetRegistry assets) {
+    void balances(final int account, final AssetRegistry assets) {
         for (final Asset asset : assets.sorted()) {
-            if (account.holds(asset)) {
+            if (state.balances.holds(account, asset)) {
                 balance(account, asset);
             }
         }
     }
 
-    void balance(final Account account, final Asset asset) {
+    void balance(final int account, final Asset asset) {
         balanceState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(account.id)
+                .account(state.accounts.id(account))
                 .assetId(asset.id)
-                .available(account.available(asset))
-                .held(account.held(asset));
+                .available(state.balances.available(account, asset))
+                .held(state.balances.held(account, asset));
         output.emit(BalanceStateEncoder.BLOCK_LENGTH);
     }
 
-    void firmTimer(final Account account) {
+    void firmTimer(final int account) {
         new FirmTimerStateEncoder()
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(account.id);
+                .account(state.accounts.id(account));
         output.emit(FirmTimerStateEncoder.BLOCK_LENGTH);
     }
 }

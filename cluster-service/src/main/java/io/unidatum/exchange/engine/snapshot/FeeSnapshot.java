@@ -1,7 +1,8 @@
 package io.unidatum.exchange.engine.snapshot;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.matching.FirmVolumes;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.FirmVolume;
 import io.unidatum.exchange.protocol.FeeSchedule;
@@ -50,9 +51,9 @@ final class FeeSnapshot {
     void writeFirm(final SnapshotOutput output, final FirmVolume volume) {
         firmEncoder
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(volume.master.id)
+                .account(state.accounts.id(volume.master))
                 .reviewTime(state.deadlines.reviews.time(volume))
-                .earnedTier((short) volume.master.earnedTier);
+                .earnedTier((short) state.accounts.earnedTier(volume.master));
         output.emit(FirmVolumeStateEncoder.BLOCK_LENGTH);
     }
 
@@ -67,17 +68,19 @@ final class FeeSnapshot {
     }
 
     void read(final FirmVolumeStateDecoder firm) {
-        final Account master = state.accounts.get(firm.account());
-        SnapshotReader.check(master != null, "a volume belongs to an unknown account");
-        master.earnedTier = firm.earnedTier();
-        master.volume = new FirmVolume(master);
-        state.deadlines.reviews.set(master.volume, firm.reviewTime());
+        final int master = state.accounts.get(firm.account());
+        SnapshotReader.check(master != NO_ACCOUNT, "a volume belongs to an unknown account");
+        state.accounts.earnedTier(master, firm.earnedTier());
+        state.details.volume(master, new FirmVolume(master, firm.account()));
+        state.deadlines.reviews.set(state.details.volume(master), firm.reviewTime());
     }
 
     void read(final VolumeDayStateDecoder day) {
-        final Account master = state.accounts.get(day.account());
-        SnapshotReader.check(master != null && master.volume != null, "a day's volume belongs to an unknown firm");
-        master.volume.add(day.day(), day.volume());
+        final int master = state.accounts.get(day.account());
+        SnapshotReader.check(
+                master != NO_ACCOUNT && state.details.volume(master) != null,
+                "a day's volume belongs to an unknown firm");
+        state.details.volume(master).add(day.day(), day.volume());
     }
 
     private void writeRates(final SnapshotOutput output, final long instrumentId) {
@@ -102,7 +105,7 @@ final class FeeSnapshot {
             if (traded != 0) {
                 dayEncoder
                         .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                        .account(volume.master.id)
+                        .account(state.accounts.id(volume.master))
                         .day(day)
                         .volume(traded);
                 output.emit(VolumeDayStateEncoder.BLOCK_LENGTH);

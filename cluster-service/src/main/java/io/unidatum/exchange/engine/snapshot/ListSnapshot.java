@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.state.AccountOrderLists;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.ListPart;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateEncoder;
 import java.util.ArrayList;
@@ -21,11 +21,12 @@ final class ListSnapshot {
     }
 
     /** The open orders of lists, by account and id. */
-    static List<EngineOrder> orders(final List<Account> accounts, final AccountOrderLists accountOrders) {
-        final List<EngineOrder> listed = new ArrayList<>();
-        for (final Account account : accounts) {
-            for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
-                if (order.list != null) {
+    static List<Integer> orders(final ExchangeState state, final int[] accounts) {
+        final AccountOrderLists accountOrders = state.accountOrders;
+        final List<Integer> listed = new ArrayList<>();
+        for (final int account : accounts) {
+            for (int order = accountOrders.first(account); order != NO_ORDER; order = accountOrders.next(order)) {
+                if (state.lists.contains(order)) {
                     listed.add(order);
                 }
             }
@@ -33,18 +34,19 @@ final class ListSnapshot {
         return listed;
     }
 
-    static void write(final SnapshotOutput output, final EngineOrder order) {
-        final ListPart part = order.list;
+    static void write(final ExchangeState state, final SnapshotOutput output, final int order) {
+
         final ListedOrderStateEncoder encoder = new ListedOrderStateEncoder()
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .orderId(order.id)
-                .listId(part.listId)
-                .promisedQuantity(order.instrument.quantity(part.promisedLots))
-                .listType(part.type)
-                .listSize((short) part.size)
-                .exemptKey(part.exemptKey);
-        part.clientListId.write(
-                output.buffer(), encoder.offset() + ListedOrderStateEncoder.clientListIdEncodingOffset());
+                .orderId(state.orders.id(order))
+                .listId(state.lists.listId(order))
+                .promisedQuantity(state.orders.instrument(order).quantity(state.lists.promisedLots(order)))
+                .listType(state.lists.type(order))
+                .listSize((short) state.lists.size(order))
+                .exemptKey(state.lists.exemptKey(order));
+        state.lists
+                .clientListId(order, new ClientOrderId())
+                .write(output.buffer(), encoder.offset() + ListedOrderStateEncoder.clientListIdEncodingOffset());
         output.emit(
                 output.version() < SnapshotWriter.WITH_LASTING_STOPS
                         ? ListedOrderStateEncoder.exemptKeyEncodingOffset()
@@ -53,19 +55,22 @@ final class ListSnapshot {
 
     void read(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
         decoder.wrap(buffer, block, blockLength, version);
-        final EngineOrder order = state.openOrders.get(decoder.orderId());
-        SnapshotReader.check(order != null, "a list has an unknown order");
-        final ListPart part = state.orderPool.enlist(order, decoder.listType(), decoder.listSize());
-        part.listId = decoder.listId();
-        part.exemptKey = version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey();
-        part.promisedLots = order.instrument.lots(decoder.promisedQuantity());
-        part.clientListId.read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
+        final int order = state.openOrders.get(decoder.orderId());
+        SnapshotReader.check(order != NO_ORDER, "a list has an unknown order");
+        final ClientOrderId clientListId =
+                new ClientOrderId().read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
+        state.lists.enlist(order, decoder.listType(), decoder.listSize(), clientListId);
+        state.lists.listId(order, decoder.listId());
+        state.lists.exemptKey(
+                order, version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey());
+        state.lists.promisedLots(order, state.orders.instrument(order).lots(decoder.promisedQuantity()));
+
         // An open entry is always linked to its exit, because the command that unlinks it also cancels it.
-        final EngineOrder entry = state.openOrders.get(part.listId);
-        if (order.isExit() && !order.isSecondLeg() && entry != null) {
-            SnapshotReader.check(entry.list != null, "an exit's entry is in no list");
-            entry.list.exit = order;
-            part.entry = entry;
+        final int entry = state.openOrders.get(state.lists.listId(order));
+        if (state.lists.isExit(order) && !state.terms.isSecondLeg(order) && entry != NO_ORDER) {
+            SnapshotReader.check(state.lists.contains(entry), "an exit's entry is in no list");
+            state.lists.exit(entry, order);
+            state.lists.entry(order, entry);
         }
     }
 }

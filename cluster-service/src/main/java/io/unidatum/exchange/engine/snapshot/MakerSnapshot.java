@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
@@ -34,7 +35,7 @@ final class MakerSnapshot {
     void writeTerms(final SnapshotOutput output, final MakerProtection protection) {
         termsEncoder
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(protection.account.id)
+                .account(state.accounts.id(protection.account))
                 .quantity(protection.quantity)
                 .windowNs(protection.windowNs)
                 .freezeNs(protection.freezeNs)
@@ -65,7 +66,7 @@ final class MakerSnapshot {
             if (filled != 0) {
                 fillEncoder
                         .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                        .account(protection.account.id)
+                        .account(state.accounts.id(protection.account))
                         .slot(slot)
                         .quantity(filled)
                         .instrumentId(protection.instrument.id);
@@ -75,10 +76,10 @@ final class MakerSnapshot {
     }
 
     private AccountPosition position(final long accountId, final long instrumentId) {
-        final Account account = state.accounts.get(accountId);
+        final int account = state.accounts.get(accountId);
         final Instrument instrument = state.instruments.get(instrumentId);
         SnapshotReader.check(
-                account != null && instrument != null, "a protection refers to an unknown account or instrument");
+                account != NO_ACCOUNT && instrument != null, "a protection refers to an unknown account or instrument");
         return state.positions.obtain(account, instrument);
     }
 }

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.EngineOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderPool;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import java.util.BitSet;
 
 /** Copies each order that was open when a snapshot began exactly once, with a sort key that preserves its priority. */
@@ -17,7 +18,7 @@ final class OrderCapture implements SnapshotCapture.Scan {
         PENDING
     }
 
-    private final OrderPool pool;
+    private final ExchangeState state;
     private final SnapshotOutput output;
     private final SnapshotKey key;
     private final SnapshotTotals totals;
@@ -25,9 +26,9 @@ final class OrderCapture implements SnapshotCapture.Scan {
     private final OrderSnapshotWriter orders;
     private final SpendingSnapshot spending;
     private final BitSet copied;
-    private final int count;
+    private final int end;
     private final long firstNewId;
-    private int nextNumber;
+    private int next;
 
     OrderCapture(
             final ExchangeState state,
@@ -39,66 +40,73 @@ final class OrderCapture implements SnapshotCapture.Scan {
         this.key = key;
         this.totals = totals;
         this.accounts = accounts;
-        pool = state.orderPool;
-        orders = new OrderSnapshotWriter(output);
+        this.state = state;
+        orders = new OrderSnapshotWriter(state, output);
         spending = new SpendingSnapshot(state);
-        count = pool.count();
-        copied = new BitSet(count);
+        next = state.orders.firstRecord();
+        end = state.orders.endRecord();
+        copied = new BitSet(OrderRecords.number(end));
         firstNewId = state.nextOrderId;
     }
 
     @Override
     public boolean step() {
-        if (nextNumber == count) {
+        if (next == end) {
             return false;
         }
-        preserve(pool.get(nextNumber++));
+        if (state.orders.holdsOpenOrder(next)) {
+            preserve(next);
+        }
+        next = state.orders.recordAfter(next);
         return true;
     }
 
     /** Preserves an order and everything that changes with it: its account, and up to two linked orders. */
-    void preserve(final EngineOrder order) {
-        if (order == null || !order.registered || order.id >= firstNewId || copied.get(order.number)) {
+    void preserve(final int order) {
+        if (order == NO_ORDER
+                || !state.orders.isOpen(order)
+                || state.orders.id(order) >= firstNewId
+                || copied.get(OrderRecords.number(order))) {
             return;
         }
-        copied.set(order.number);
+        copied.set(OrderRecords.number(order));
         // The order's location is null only if a barrier call is missing. Skip the order in that case, so that the
         // snapshot fails its totals check and the running command is unaffected.
-        if (order.place() != null) {
+        if (state.terms.place(order) != null) {
             copy(order);
         }
-        accounts.preserve(order.account);
-        preserve(order.linked);
-        if (order.list != null) {
-            preserve(order.list.entry);
-            preserve(order.list.exit);
+        accounts.preserve(state.orders.account(order));
+        preserve(state.terms.linked(order));
+        if (state.lists.contains(order)) {
+            preserve(state.lists.entry(order));
+            preserve(state.lists.exit(order));
         }
     }
 
-    private void copy(final EngineOrder order) {
-        switch (order.place()) {
+    private void copy(final int order) {
+        switch (state.terms.place(order)) {
             case BOOK -> {
-                final long rank = order.isBuy() ? -order.price() : order.price();
-                setKey(order, order.isBuy() ? Group.BIDS : Group.ASKS, rank, order.priority);
+                final long rank = state.orders.isBuy(order) ? -state.orders.price(order) : state.orders.price(order);
+                setKey(order, state.orders.isBuy(order) ? Group.BIDS : Group.ASKS, rank, state.orders.priority(order));
             }
-            case WAITING -> setKey(order, Group.WAITING, 0, order.id);
-            case TRIGGERED -> setKey(order, Group.TRIGGERED, 0, order.priority);
-            case STANDBY -> setKey(order, Group.STANDBY, 0, order.id);
-            default -> setKey(order, Group.PENDING, 0, order.id);
+            case WAITING -> setKey(order, Group.WAITING, 0, state.orders.id(order));
+            case TRIGGERED -> setKey(order, Group.TRIGGERED, 0, state.orders.priority(order));
+            case STANDBY -> setKey(order, Group.STANDBY, 0, state.orders.id(order));
+            default -> setKey(order, Group.PENDING, 0, state.orders.id(order));
         }
         orders.order(order);
         totals.onOrder(order);
 
-        key.set(order.account.id, order.id);
-        if (order.spendingLimit != null) {
+        key.set(state.accounts.id(state.orders.account(order)), state.orders.id(order));
+        if (state.funds.spendingLimit(order) != null) {
             spending.writeOrder(output, order);
         }
-        if (order.list != null) {
-            ListSnapshot.write(output, order);
+        if (state.lists.contains(order)) {
+            ListSnapshot.write(state, output, order);
         }
     }
 
-    private void setKey(final EngineOrder order, final Group group, final long rank, final long place) {
-        key.set(order.instrument.id, group.ordinal(), rank, place);
+    private void setKey(final int order, final Group group, final long rank, final long place) {
+        key.set(state.orders.instrument(order).id, group.ordinal(), rank, place);
     }
 }

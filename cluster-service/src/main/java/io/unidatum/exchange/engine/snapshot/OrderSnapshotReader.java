@@ -1,18 +1,19 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.Prevention;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.EngineLimits;
-import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.rules.OrderRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -26,10 +27,12 @@ final class OrderSnapshotReader {
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final long[] held = new long[EngineLimits.MAX_ASSETS];
     private final ExchangeState state;
+    private final OrderRecords orders;
     private long openLegs;
 
     OrderSnapshotReader(final ExchangeState state) {
         this.state = state;
+        this.orders = state.orders;
     }
 
     /** The total hold in an asset of the orders read so far. */
@@ -44,29 +47,30 @@ final class OrderSnapshotReader {
 
     void read(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
         decoder.wrap(buffer, block, blockLength, version);
-        final Account owner = state.accounts.get(decoder.account());
+        final int owner = state.accounts.get(decoder.account());
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
-        check(owner != null && instrument != null, "an order refers to an unknown account or instrument");
-        final EngineOrder order = state.orderPool.acquire();
-        order.open(
-                decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
+        check(owner != NO_ACCOUNT && instrument != null, "an order refers to an unknown account or instrument");
+        final OrderRecords orders = state.orders;
+        final int order = orders.create(
+                owner,
+                instrument,
+                (decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL).ordinal(),
+                OrderKind.of(decoder.orderType(), decoder.timeInForce()),
                 instrument.ticks(decoder.price()),
-                instrument.lots(decoder.leaves()),
-                owner.master.id);
-        check(order.price() > 0 && order.leaves() > 0, "an order has no price or quantity");
-        order.id = decoder.orderId();
-        order.account = owner;
-        order.instrument = instrument;
-        order.kind(decoder.orderType(), decoder.timeInForce());
-        order.quantityLots = instrument.lots(decoder.quantity());
-        order.makerRate = decoder.makerRate();
-        order.takerRate = decoder.takerRate();
-        order.fills(decoder.makerNotional(), decoder.takerNotional(), decoder.fee());
-        order.hold = decoder.hold();
-        order.acceptedTime = decoder.acceptedTime();
+                instrument.lots(decoder.leaves()));
+        check(orders.price(order) > 0 && orders.leaves(order) > 0, "an order has no price or quantity");
         clientOrderId
                 .read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset())
-                .copyTo(order, state.hashing);
+                .hashFor(state.hashing, decoder.account());
+        orders.identify(order, decoder.orderId(), clientOrderId, decoder.acceptedTime());
+        orders.rates(order, decoder.makerRate(), decoder.takerRate());
+        orders.hold(order, decoder.hold());
+        state.extras.restoreFills(
+                order,
+                instrument.lots(decoder.quantity()) - orders.leaves(order),
+                decoder.makerNotional(),
+                decoder.takerNotional(),
+                decoder.fee());
         OrderPlace place = OrderPlace.BOOK;
         if (version > 0) {
             readTerms(order);
@@ -74,34 +78,34 @@ final class OrderSnapshotReader {
         }
         put(order, place);
         state.openOrders.restore(order);
-        if (order.expireTime != 0) {
-            state.deadlines.addExpiry(order);
+        if (state.terms.expireTime(order) != 0) {
+            state.deadlines.addExpiry(instrument, order);
         }
-        held[order.heldAsset().slot] += order.hold;
+        held[state.orders.heldAsset(order).slot] += state.orders.hold(order);
     }
 
-    private void readTerms(final EngineOrder order) {
-        final Instrument instrument = order.instrument;
+    private void readTerms(final int order) {
+        final Instrument instrument = state.orders.instrument(order);
         final long display = instrument.lots(decoder.displayQuantity());
-        order.flags = decoder.flags().getRaw();
+        final int flags = decoder.flags().getRaw();
         final Prevention prevention = SelfTrades.prevention(decoder.selfTradePrevention());
         check(prevention != null, "an order has an unknown self-trade prevention mode");
-        order.prevention(prevention);
-        order.guarded(order.has(OrderFlag.REDUCE_ONLY));
-        if (display != 0) {
-            order.iceberg(display, instrument.lots(decoder.visible()));
+        if (flags != 0 || state.orders.isConditional(order)) {
+            state.orders.makeSpecial(order, flags, prevention);
+        } else {
+            state.orders.prevention(order, prevention);
         }
-        order.stopTicks = instrument.ticks(decoder.stopPrice());
-        order.trailingOffset = decoder.trailingOffset();
-        order.trailingRate = decoder.trailingRate();
-        order.trailingPeak = instrument.ticks(decoder.trailingPeak());
-        order.expireTime = decoder.expireTime();
-        order.connectionId = decoder.connectionId();
-        order.special = order.isConditional()
-                || order.flags != 0
-                || display != 0
-                || order.expireTime != 0
-                || decoder.linkedOrderId() != 0;
+        if (display != 0) {
+            state.orders.iceberg(order, display);
+            state.orders.visible(order, instrument.lots(decoder.visible()));
+        }
+        state.terms.stopTicks(order, instrument.ticks(decoder.stopPrice()));
+        state.terms.trailingOffset(order, decoder.trailingOffset());
+        state.terms.trailingRate(order, decoder.trailingRate());
+        state.terms.trailingPeak(order, instrument.ticks(decoder.trailingPeak()));
+        state.terms.expireTime(order, decoder.expireTime());
+        state.extras.connectionId(order, decoder.connectionId());
+
         if (decoder.linkedOrderId() != 0) {
             link(order);
         }
@@ -112,21 +116,20 @@ final class OrderSnapshotReader {
     }
 
     /** Links an OCO pair when the second of its legs is read. */
-    private void link(final EngineOrder order) {
-        final EngineOrder other = state.openOrders.get(decoder.linkedOrderId());
-        if (other == null) {
+    private void link(final int order) {
+        final int other = state.openOrders.get(decoder.linkedOrderId());
+        if (other == NO_ORDER) {
             openLegs++;
             return;
         }
-        check(other.linked == null, "an order is linked to one of another pair");
+        check(state.terms.linked(other) == NO_ORDER, "an order is linked to one of another pair");
         openLegs--;
-        order.linked = other;
-        other.linked = order;
+        state.terms.link(order, other);
     }
 
-    private void put(final EngineOrder order, final OrderPlace place) {
-        final Instrument instrument = order.instrument;
-        final boolean trails = order.type() == OrderType.TRAILING_STOP;
+    private void put(final int order, final OrderPlace place) {
+        final Instrument instrument = state.orders.instrument(order);
+        final boolean trails = state.orders.type(order) == OrderType.TRAILING_STOP;
         switch (place) {
             case BOOK -> {
                 instrument.restore(order, publicId());
@@ -135,7 +138,9 @@ final class OrderSnapshotReader {
                         "a book is crossed");
             }
             case WAITING -> {
-                check(order.stopTicks > 0 && trails == (order.trailingPeak > 0), "an order has no trigger");
+                check(
+                        state.terms.stopTicks(order) > 0 && trails == (state.terms.trailingPeak(order) > 0),
+                        "an order has no trigger");
                 instrument.triggers.add(order);
             }
             case TRIGGERED -> instrument.triggers.addElected(order);

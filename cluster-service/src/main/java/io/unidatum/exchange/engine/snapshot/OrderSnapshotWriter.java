@@ -1,10 +1,11 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.SelfTrades;
-import io.unidatum.exchange.engine.state.TriggerBook;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
 import java.util.List;
 
@@ -15,62 +16,64 @@ import java.util.List;
 final class OrderSnapshotWriter {
     private final OrderStateEncoder encoder = new OrderStateEncoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ExchangeState state;
     private final SnapshotOutput output;
 
-    OrderSnapshotWriter(final SnapshotOutput output) {
+    OrderSnapshotWriter(final ExchangeState state, final SnapshotOutput output) {
+        this.state = state;
         this.output = output;
     }
 
-    void orders(final Instrument instrument, final List<EngineOrder> pending) {
+    void orders(final Instrument instrument, final List<Integer> pending) {
         instrument.forEachResting(this::order);
         instrument.triggers.waiting().forEach(this::order);
-        EngineOrder elected = instrument.triggers.firstElected();
-        while (elected != null) {
+        int elected = instrument.triggers.firstElected();
+        while (elected != NO_ORDER) {
             order(elected);
-            elected = TriggerBook.behind(elected);
+            elected = state.terms.nextTriggered(elected);
         }
         instrument.triggers.standby().forEach(this::order);
         pending.forEach(this::order);
     }
 
-    void order(final EngineOrder order) {
-        final Instrument instrument = order.instrument;
+    void order(final int order) {
+        final Instrument instrument = state.orders.instrument(order);
         encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .orderId(order.id)
-                .account(order.account.id)
-                .instrumentId(order.instrument.id)
-                .side(order.protocolSide())
-                .orderType(order.type())
-                .timeInForce(order.timeInForce())
-                .selfTradePrevention(SelfTrades.protocol(order.prevention()))
-                .price(order.protocolPrice())
-                .quantity(order.quantity())
-                .leaves(order.leavesQuantity())
-                .makerRate(order.makerRate)
-                .takerRate(order.takerRate)
-                .makerNotional(order.makerNotional)
-                .takerNotional(order.takerNotional)
-                .fee(order.netFee())
-                .hold(order.hold)
-                .acceptedTime(order.acceptedTime)
-                .place(order.place())
-                .visible(instrument.quantity(order.visible()))
-                .displayQuantity(instrument.quantity(order.display()))
-                .stopPrice(instrument.price(order.stopTicks))
-                .trailingOffset(order.trailingOffset)
-                .trailingPeak(instrument.price(order.trailingPeak))
-                .expireTime(order.expireTime)
-                .linkedOrderId(order.linked == null ? 0 : order.linked.id)
-                .connectionId(order.connectionId)
-                .trailingRate(order.trailingRate)
-                .publicId(order.isResting() ? order.priority : 0);
+                .orderId(state.orders.id(order))
+                .account(state.accounts.id(state.orders.account(order)))
+                .instrumentId(state.orders.instrument(order).id)
+                .side(state.orders.protocolSide(order))
+                .orderType(state.orders.type(order))
+                .timeInForce(state.orders.timeInForce(order))
+                .selfTradePrevention(SelfTrades.protocol(state.orders.prevention(order)))
+                .price(state.orders.protocolPrice(order))
+                .quantity(state.orders.quantity(order))
+                .leaves(state.orders.leavesQuantity(order))
+                .makerRate(state.orders.makerRate(order))
+                .takerRate(state.orders.takerRate(order))
+                .makerNotional(state.extras.makerNotional(order))
+                .takerNotional(state.extras.takerNotional(order))
+                .fee(state.extras.netFee(order))
+                .hold(state.orders.hold(order))
+                .acceptedTime(state.orders.acceptedTime(order))
+                .place(state.terms.place(order))
+                .visible(instrument.quantity(state.orders.visible(order)))
+                .displayQuantity(instrument.quantity(state.orders.display(order)))
+                .stopPrice(instrument.price(state.terms.stopTicks(order)))
+                .trailingOffset(state.terms.trailingOffset(order))
+                .trailingPeak(instrument.price(state.terms.trailingPeak(order)))
+                .expireTime(state.terms.expireTime(order))
+                .linkedOrderId(state.terms.linked(order) == NO_ORDER ? 0 : state.orders.id(state.terms.linked(order)))
+                .connectionId(state.extras.connectionId(order))
+                .trailingRate(state.terms.trailingRate(order))
+                .publicId(state.orders.isResting(order) ? state.orders.priority(order) : 0);
         output.buffer()
                 .putShort(
                         encoder.offset() + OrderStateEncoder.flagsEncodingOffset(),
-                        (short) order.flags,
+                        (short) state.orders.flags(order),
                         OrderStateEncoder.BYTE_ORDER);
-        clientOrderId
-                .copyFrom(order)
+        state.orders
+                .clientOrderId(order, clientOrderId)
                 .write(output.buffer(), encoder.offset() + OrderStateEncoder.clientOrderIdEncodingOffset());
         output.emit(
                 OrderStateEncoder.placeEncodingOffset(),

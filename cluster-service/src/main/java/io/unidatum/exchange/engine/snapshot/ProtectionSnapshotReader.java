@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
@@ -51,9 +51,9 @@ final class ProtectionSnapshotReader {
     }
 
     private void readPosition() {
-        final Account account = state.accounts.get(position.account());
+        final int account = state.accounts.get(position.account());
         final Instrument instrument = state.instruments.get(position.instrumentId());
-        check(account != null && instrument != null, "a position refers to an unknown account or instrument");
+        check(account != NO_ACCOUNT && instrument != null, "a position refers to an unknown account or instrument");
         final AccountPosition restored = state.positions.obtain(account, instrument);
         restored.position.set(position.quantity(), position.cost(), position.realised());
         state.positions.recount(restored);
@@ -66,8 +66,8 @@ final class ProtectionSnapshotReader {
     }
 
     private void readConnection() {
-        final Account account = state.accounts.get(connection.account());
-        check(account != null, "a connection belongs to an unknown account");
+        final int account = state.accounts.get(connection.account());
+        check(account != NO_ACCOUNT, "a connection belongs to an unknown account");
         final WatchedConnection restored =
                 state.connections.open(account, connection.connectionId(), connection.clusterSessionId());
         restored.sessionId = connection.sessionId();

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RiskLimits;
 import io.unidatum.exchange.engine.state.WatchedConnection;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -12,9 +12,11 @@ import io.unidatum.exchange.sbe.snapshot.PositionStateEncoder;
 final class ProtectionSnapshotWriter {
     private final PositionStateEncoder positionState = new PositionStateEncoder();
     private final OpenConnectionStateEncoder connectionState = new OpenConnectionStateEncoder();
+    private final ExchangeState state;
     private final SnapshotOutput output;
 
-    ProtectionSnapshotWriter(final SnapshotOutput output) {
+    ProtectionSnapshotWriter(final ExchangeState state, final SnapshotOutput output) {
+        this.state = state;
         this.output = output;
     }
 
@@ -22,7 +24,7 @@ final class ProtectionSnapshotWriter {
         final RiskLimits limits = value.limits;
         positionState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .account(value.account.id)
+                .account(state.accounts.id(value.account))
                 .instrumentId(value.instrument.id)
                 .quantity(value.position.quantity())
                 .cost(value.position.cost())
@@ -34,11 +36,11 @@ final class ProtectionSnapshotWriter {
         output.emit(PositionStateEncoder.BLOCK_LENGTH);
     }
 
-    void connections(final Account account) {
-        for (WatchedConnection each = account.firstConnection; each != null; each = each.next) {
+    void connections(final int account) {
+        for (WatchedConnection each = state.details.firstConnection(account); each != null; each = each.next) {
             connectionState
                     .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                    .account(account.id)
+                    .account(state.accounts.id(account))
                     .connectionId(each.id)
                     .sessionId(each.sessionId)
                     .gracePeriodNs(each.gracePeriodNs)

@@ -2,9 +2,9 @@ package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.IdHeap;
 import io.unidatum.exchange.engine.matching.SelectedOrderIds;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Purge;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
@@ -45,15 +45,16 @@ final class PurgeSnapshot {
         if (state.purges.isEmpty()) {
             return;
         }
-        final SelectedOrderIds selection = new SelectedOrderIds(state, PurgeSnapshot::isCovered);
+        final SelectedOrderIds selection = new SelectedOrderIds(state, order -> isCovered(state.orders, order));
         state.purges.forEach(purge -> {
             refill(purge, true, selection);
             refill(purge, false, selection);
         });
     }
 
-    private static boolean isCovered(final EngineOrder order) {
-        return order.instrument.isClosedByPurge() && order.instrument.purge().covers(order.isBuy());
+    private static boolean isCovered(final OrderRecords orders, final int order) {
+        final Instrument instrument = orders.instrument(order);
+        return instrument.isClosedByPurge() && instrument.purge().covers(orders.isBuy(order));
     }
 
     private static void refill(final Purge purge, final boolean isBuy, final SelectedOrderIds selection) {

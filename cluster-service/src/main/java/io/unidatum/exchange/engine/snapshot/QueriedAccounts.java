@@ -1,13 +1,16 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
+import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.protocol.StateQuery;
-import java.util.Iterator;
 import java.util.Objects;
+import java.util.PrimitiveIterator;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
+import java.util.function.LongToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the accounts in the scope of a {@link StateQuery}, from its cursor on, without visiting any others. */
@@ -23,19 +26,21 @@ final class QueriedAccounts {
     }
 
     /** Returns enough accounts to fill one page and to determine where the next page starts. */
-    Iterator<Account> iterator() {
+    PrimitiveIterator.OfInt iterator() {
         final long cursor = query.from().account();
-        final Stream<Account> accounts =
+        final IntStream accounts =
                 switch (query.scope()) {
                     case LISTED ->
-                        query.ids().stream().distinct().map(state.accounts::get).filter(Objects::nonNull);
-                    case FIRM ->
-                        Stream.ofNullable(state.accounts.get(query.id())).flatMap(QueriedAccounts::firm);
+                        query.ids().stream()
+                                .distinct()
+                                .mapToInt(state.accounts::get)
+                                .filter(account -> account != NO_ACCOUNT);
+                    case FIRM -> ifKnown(state.accounts.get(query.id())).flatMap(this::firm);
                     case OWNER_OF_ORDER ->
-                        Stream.ofNullable(state.openOrders.get(query.id())).map(order -> order.account);
+                        ifKnown(state.openOrders.get(query.id())).map(state.orders::account);
                     case OWNER_OF_WITHDRAWAL ->
-                        Stream.ofNullable(state.withdrawals.get(query.id())).map(Withdrawal::account);
-                    case LAST_BELOW -> Stream.ofNullable(lastBelow(query.id()));
+                        Stream.ofNullable(state.withdrawals.get(query.id())).mapToInt(Withdrawal::account);
+                    case LAST_BELOW -> ifKnown(lastBelow(query.id()));
                     case ALL -> ascending(Math.max(cursor, query.id()), this::firstFrom);
                     case WITHDRAWING -> withdrawing(Math.max(cursor, query.id()));
                     case PREFIX -> ascending(cursor, this::firstWithPrefix);
@@ -43,39 +48,48 @@ final class QueriedAccounts {
         if (query.scope().isPaged() || cursor == 0) {
             return accounts.iterator();
         }
-        return accounts.dropWhile(account -> account.id != cursor).iterator();
+        return accounts.dropWhile(account -> state.accounts.id(account) != cursor)
+                .iterator();
     }
 
-    private static Stream<Account> firm(final Account member) {
-        return Stream.concat(Stream.of(member.master), Stream.of(member.master.subAccounts));
+    private static IntStream ifKnown(final int record) {
+        return record == RecordTable.NONE ? IntStream.empty() : IntStream.of(record);
     }
 
-    private static Stream<Account> ascending(final long from, final LongFunction<Account> firstFrom) {
-        return Stream.iterate(
-                firstFrom.apply(from),
+    private IntStream firm(final int member) {
+        return IntStream.concat(
+                IntStream.of(state.accounts.master(member)),
+                IntStream.of(state.details.subAccounts(state.accounts.master(member))));
+    }
+
+    private IntStream ascending(final long from, final LongToIntFunction firstFrom) {
+        return IntStream.iterate(
+                firstFrom.applyAsInt(from),
                 Objects::nonNull,
-                account -> account.id == Long.MAX_VALUE ? null : firstFrom.apply(account.id + 1));
+                account -> state.accounts.id(account) == Long.MAX_VALUE
+                        ? NO_ACCOUNT
+                        : firstFrom.applyAsInt(state.accounts.id(account) + 1));
     }
 
-    private Account firstFrom(final long id) {
+    private int firstFrom(final long id) {
         final int index = state.accounts.firstFrom(id);
-        return index == state.accounts.size() ? null : state.accounts.at(index);
+        return index == state.accounts.size() ? NO_ACCOUNT : state.accounts.at(index);
     }
 
-    private Account lastBelow(final long id) {
+    private int lastBelow(final long id) {
         final int index = state.accounts.firstFrom(id);
-        return index == 0 ? null : state.accounts.at(index - 1);
+        return index == 0 ? NO_ACCOUNT : state.accounts.at(index - 1);
     }
 
     /**
      * Returns the first account at or after {@code from} whose id starts with the query's digits. For example, the
      * prefix 12 matches the ids 12, 120 to 129, 1200 to 1299, and so on.
      */
-    private Account firstWithPrefix(final long from) {
+    private int firstWithPrefix(final long from) {
         long start = query.id();
         for (long width = 1; start > 0; width *= RADIX) {
-            final Account account = firstFrom(Math.max(from, start));
-            if (account == null || account.id - start < width) {
+            final int account = firstFrom(Math.max(from, start));
+            if (account == NO_ACCOUNT || state.accounts.id(account) - start < width) {
                 return account;
             }
             if (start > Long.MAX_VALUE / RADIX) {
@@ -83,21 +97,21 @@ final class QueriedAccounts {
             }
             start *= RADIX;
         }
-        return null;
+        return NO_ACCOUNT;
     }
 
-    private Stream<Account> withdrawing(final long from) {
-        final TreeMap<Long, Account> lowest = new TreeMap<>();
+    private IntStream withdrawing(final long from) {
+        final TreeMap<Long, Integer> lowest = new TreeMap<>();
         for (final Withdrawal withdrawal : state.withdrawals.all()) {
-            final Account account = withdrawal.account();
+            final int account = withdrawal.account();
             final boolean isFull = lowest.size() > query.limit();
-            if (account.id < from || isFull && account.id >= lowest.lastKey()) {
+            if (state.accounts.id(account) < from || isFull && state.accounts.id(account) >= lowest.lastKey()) {
                 continue;
             }
-            if (lowest.put(account.id, account) == null && isFull) {
+            if (lowest.put(state.accounts.id(account), account) == null && isFull) {
                 lowest.pollLastEntry();
             }
         }
-        return lowest.values().stream();
+        return lowest.values().stream().mapToInt(Integer::intValue);
     }
 }

@@ -1,10 +1,11 @@
 package io.unidatum.exchange.engine.snapshot;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Keys;
 import io.unidatum.exchange.engine.matching.TradeSettlement;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -97,6 +98,7 @@ final class RegistrySnapshotReader {
                         instrument.lotSize(),
                         instrument.maxOrderQuantity(),
                         instrument.protectionBand()),
+                state.orders,
                 settlement);
         restored.publishedStatus = known(instrument.status());
         restored.status(
@@ -133,9 +135,10 @@ final class RegistrySnapshotReader {
     }
 
     private void readApiKey(final boolean hasTerms) {
-        SnapshotReader.check(state.accounts.get(apiKey.account()) != null, "an API key belongs to an unknown account");
-        final Account owner = state.accounts.get(apiKey.account());
-        SnapshotReader.check(owner != null, "an API key belongs to an unknown account");
+        SnapshotReader.check(
+                state.accounts.get(apiKey.account()) != NO_ACCOUNT, "an API key belongs to an unknown account");
+        final int owner = state.accounts.get(apiKey.account());
+        SnapshotReader.check(owner != NO_ACCOUNT, "an API key belongs to an unknown account");
         state.apiKeys.set(
                 owner,
                 new ApiKeys.ApiKey(

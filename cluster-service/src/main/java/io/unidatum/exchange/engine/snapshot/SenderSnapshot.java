@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.Bytes32;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.Sender;
@@ -39,8 +39,8 @@ final class SenderSnapshot {
     }
 
     void read(final SenderStateDecoder decoder) {
-        final Account account = state.accounts.get(decoder.account());
-        check(decoder.account() == 0 || account != null, "a sender has no account");
+        final int account = state.accounts.get(decoder.account());
+        check(decoder.account() == 0 || account != NO_ACCOUNT, "a sender has no account");
         final long window = decoder.window();
         check(
                 window >= Sender.MIN_WINDOW && window <= CommandRules.MAX_GATEWAY_WINDOW && Long.bitCount(window) == 1,
@@ -50,7 +50,7 @@ final class SenderSnapshot {
                 new Bytes32(key.w0(), key.w1(), key.w2(), key.w3()),
                 decoder.account(),
                 decoder.actor(),
-                account == null ? 0 : account.master.id);
+                account == NO_ACCOUNT ? 0 : state.accounts.id(state.accounts.master(account)));
         final Sender sender = new Sender(decoder.epoch(), identity, (int) window, decoder.lastUsed());
         sender.discardBelow(decoder.oldestNumber());
         state.senders.add(sender);

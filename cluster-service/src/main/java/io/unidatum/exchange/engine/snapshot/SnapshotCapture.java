@@ -1,8 +1,6 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ApiKeys;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.Sender;
@@ -53,7 +51,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
         output = new SnapshotOutput(keyed(sink), writer.version());
         totals = new SnapshotTotals(state);
         registries = new RegistrySnapshotWriter(output);
-        withdrawals = new WithdrawalSnapshotWriter(output);
+        withdrawals = new WithdrawalSnapshotWriter(state, output);
         spending = new SpendingSnapshot(state);
         senders = new SenderSnapshot(state);
         accounts = new AccountCapture(state, output, key, totals);
@@ -93,12 +91,12 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
     }
 
     @Override
-    public void preserve(final Account account) {
+    public void preserveAccount(final int account) {
         accounts.preserve(account);
     }
 
     @Override
-    public void preserve(final EngineOrder order) {
+    public void preserveOrder(final int order) {
         orders.preserve(order);
     }
 

@@ -2,8 +2,8 @@ package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.OrderRecords;
 
 /**
  * Checks that the totals copied by a {@link SnapshotCapture} match those of the state when the snapshot began. If a
@@ -11,11 +11,13 @@ import io.unidatum.exchange.engine.state.ExchangeState;
  * loads it.
  */
 final class SnapshotTotals {
+    private final OrderRecords orders;
     private final long[] missingSupply;
     private final long[] missingHolds;
     private long missingOrders;
 
     SnapshotTotals(final ExchangeState state) {
+        this.orders = state.orders;
         missingSupply = new long[EngineLimits.MAX_ASSETS];
         missingHolds = new long[EngineLimits.MAX_ASSETS];
         missingOrders = state.openOrders.size();
@@ -29,9 +31,9 @@ final class SnapshotTotals {
         missingHolds[asset.slot] += held;
     }
 
-    void onOrder(final EngineOrder order) {
+    void onOrder(final int order) {
         missingOrders--;
-        onHold(order.heldAsset(), order.hold);
+        onHold(orders.heldAsset(order), orders.hold(order));
     }
 
     void onHold(final Asset asset, final long hold) {

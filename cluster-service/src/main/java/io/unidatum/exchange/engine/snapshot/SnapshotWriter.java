@@ -2,13 +2,12 @@ package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ public final class SnapshotWriter {
     public void writeSummary(final SnapshotOutput output) {
         writeRegistries(output);
         if (output.version() >= 3) {
-            new WithdrawalSnapshotWriter(output).rulesAndCounter(state.withdrawals);
+            new WithdrawalSnapshotWriter(state, output).rulesAndCounter(state.withdrawals);
             new RetentionSnapshotWriter(output).write(state.retention);
         }
         new FeeSnapshot(state).writeSchedule(output);
@@ -76,34 +75,33 @@ public final class SnapshotWriter {
     private SnapshotOutput writeState(final SnapshotMessageSink sink) {
         final SnapshotOutput output = new SnapshotOutput(sink, version());
         writeRegistries(output);
-        final AccountSnapshotWriter accounts = new AccountSnapshotWriter(output);
-        final List<Account> allAccounts = state.accounts.sorted();
-        allAccounts.forEach(each -> accounts.account(each, state.deadlines.deadManTimers.time(each)));
+        final AccountSnapshotWriter accounts = new AccountSnapshotWriter(state, output);
+        final int[] allAccounts = state.accounts.sorted();
+        Arrays.stream(allAccounts).forEach(each -> accounts.account(each, state.deadManTimers.deadline(each)));
         state.apiKeys.sorted().forEach(new RegistrySnapshotWriter(output)::apiKey);
-        allAccounts.forEach(account -> accounts.balances(account, state.assets));
-        final OrderSnapshotWriter orders = new OrderSnapshotWriter(output);
-        final List<EngineOrder> listed =
-                state.hasOrderLists() ? ListSnapshot.orders(allAccounts, state.accountOrders) : List.of();
-        final Map<Instrument, List<EngineOrder>> pending = listed.stream()
-                .filter(order -> order.has(OrderFlag.PENDING))
-                .sorted(Comparator.comparingLong(order -> order.id))
-                .collect(Collectors.groupingBy(order -> order.instrument));
+        Arrays.stream(allAccounts).forEach(account -> accounts.balances(account, state.assets));
+        final OrderSnapshotWriter orders = new OrderSnapshotWriter(state, output);
+        final List<Integer> listed = state.hasOrderLists() ? ListSnapshot.orders(state, allAccounts) : List.of();
+        final Map<Instrument, List<Integer>> pending = listed.stream()
+                .filter(order -> state.orders.has(order, OrderFlag.PENDING))
+                .sorted(Comparator.comparingLong(state.orders::id))
+                .collect(Collectors.groupingBy(state.orders::instrument));
         state.instruments.sorted().forEach(each -> orders.orders(each, pending.getOrDefault(each, List.of())));
         CapacitySnapshot.writeDeposits(output, state.deposits.image());
         new RequestSnapshotWriter(output).requests(state.requests);
-        final ProtectionSnapshotWriter protections = new ProtectionSnapshotWriter(output);
+        final ProtectionSnapshotWriter protections = new ProtectionSnapshotWriter(state, output);
         final List<AccountPosition> positions = state.positions.sorted();
         positions.stream().filter(AccountPosition::hasPositionOrLimits).forEach(protections::position);
-        allAccounts.forEach(protections::connections);
+        Arrays.stream(allAccounts).forEach(protections::connections);
         if (output.version() >= 3) {
-            new WithdrawalSnapshotWriter(output).withdrawals(state.withdrawals, state.time);
+            new WithdrawalSnapshotWriter(state, output).withdrawals(state.withdrawals, state.time);
             new RetentionSnapshotWriter(output).write(state.retention);
         }
         new SpendingSnapshot(state).write(output, allAccounts);
-        listed.forEach(order -> ListSnapshot.write(output, order));
+        listed.forEach(order -> ListSnapshot.write(state, output, order));
         new FeeSnapshot(state).write(output);
         new MakerSnapshot(state).write(output, positions);
-        allAccounts.stream().filter(account -> account.deadManCoversFirm).forEach(accounts::firmTimer);
+        Arrays.stream(allAccounts).filter(state.deadManTimers::coversFirm).forEach(accounts::firmTimer);
         new SenderSnapshot(state).write(output);
         PurgeSnapshot.write(output, state);
         return output;

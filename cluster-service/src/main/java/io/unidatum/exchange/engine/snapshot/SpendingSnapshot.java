@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateEncoder;
-import java.util.List;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /** Writes and restores spending limits, and which orders count against them. */
@@ -25,10 +25,10 @@ final class SpendingSnapshot {
         this.state = state;
     }
 
-    void write(final SnapshotOutput output, final List<Account> accounts) {
+    void write(final SnapshotOutput output, final int[] accounts) {
         state.spendingLimits.sorted().forEach(spendingLimit -> writeLimit(output, spendingLimit));
-        accounts.stream()
-                .filter(account -> account.spendingLimitCount != 0)
+        Arrays.stream(accounts)
+                .filter(state.accounts::hasSpendingLimits)
                 .forEach(account -> writeOrders(output, account));
     }
 
@@ -44,20 +44,20 @@ final class SpendingSnapshot {
         output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
     }
 
-    private void writeOrders(final SnapshotOutput output, final Account account) {
-        for (EngineOrder order = state.accountOrders.first(account);
-                order != null;
+    private void writeOrders(final SnapshotOutput output, final int account) {
+        for (int order = state.accountOrders.first(account);
+                order != NO_ORDER;
                 order = state.accountOrders.next(order)) {
-            if (order.spendingLimit != null) {
+            if (state.funds.spendingLimit(order) != null) {
                 writeOrder(output, order);
             }
         }
     }
 
-    void writeOrder(final SnapshotOutput output, final EngineOrder order) {
+    void writeOrder(final SnapshotOutput output, final int order) {
         orders.wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .orderId(order.id)
-                .apiKeyId(order.spendingLimit.apiKeyId);
+                .orderId(state.orders.id(order))
+                .apiKeyId(state.funds.spendingLimit(order).apiKeyId);
         output.emit(ChargedOrderStateEncoder.BLOCK_LENGTH);
     }
 
@@ -78,9 +78,10 @@ final class SpendingSnapshot {
 
     void readOrder(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
         charged.wrap(buffer, block, blockLength, version);
-        final EngineOrder order = state.openOrders.get(charged.orderId());
-        SnapshotReader.check(order != null, "a spending limit is charged with an unknown order");
-        order.spendingLimit = state.spendingLimits.find(charged.apiKeyId(), order.heldAsset());
-        SnapshotReader.check(order.spendingLimit != null, "an order is charged to an unknown spending limit");
+        final int order = state.openOrders.get(charged.orderId());
+        SnapshotReader.check(order != NO_ORDER, "a spending limit is charged with an unknown order");
+        final KeySpendingLimit known = state.spendingLimits.find(charged.apiKeyId(), state.orders.heldAsset(order));
+        SnapshotReader.check(known != null, "an order is charged to an unknown spending limit");
+        state.funds.restoreCharge(order, known);
     }
 }

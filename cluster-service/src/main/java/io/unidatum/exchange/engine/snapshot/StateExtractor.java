@@ -1,9 +1,8 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Account;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.Balances;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.Withdrawal;
@@ -14,9 +13,9 @@ import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.PrimitiveIterator;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.LongHashSet;
@@ -46,9 +45,9 @@ public final class StateExtractor {
         this.writer = writer;
         this.query = query;
         output = new SnapshotOutput(this::append, writer.version());
-        accounts = new AccountSnapshotWriter(output);
-        orders = new OrderSnapshotWriter(output);
-        protections = new ProtectionSnapshotWriter(output);
+        accounts = new AccountSnapshotWriter(state, output);
+        orders = new OrderSnapshotWriter(state, output);
+        protections = new ProtectionSnapshotWriter(state, output);
         registries = new RegistrySnapshotWriter(output);
     }
 
@@ -66,33 +65,33 @@ public final class StateExtractor {
     /** Returns the start of the next page, or null if the scope is exhausted. */
     private Cursor writeAccounts() {
         final long maxCount = output.count() + StateQuery.MAX_LIMIT;
-        final Iterator<Account> selection = new QueriedAccounts(state, query).iterator();
+        final PrimitiveIterator.OfInt selection = new QueriedAccounts(state, query).iterator();
         while (selection.hasNext()) {
-            final Account account = selection.next();
+            final int account = selection.nextInt();
             if (query.scope().isPaged() && (selected.size() == query.limit() || output.count() >= maxCount)) {
-                return new Cursor(account.id, 0);
+                return new Cursor(state.accounts.id(account), 0);
             }
-            selected.add(new StateExtract.Selected(account.id, account.openOrders));
-            describe(account.master);
+            selected.add(new StateExtract.Selected(state.accounts.id(account), state.accounts.openOrders(account)));
+            describe(state.accounts.master(account));
             describe(account);
             writeDetails(account);
-            final EngineOrder omitted = writeOrders(account);
-            if (omitted != null) {
-                return new Cursor(account.id, omitted.id);
+            final int omitted = writeOrders(account);
+            if (omitted != NO_ORDER) {
+                return new Cursor(state.accounts.id(account), state.orders.id(omitted));
             }
         }
         return null;
     }
 
-    private void describe(final Account account) {
-        if (described.add(account.id)) {
-            accounts.account(account, state.deadlines.deadManTimers.time(account));
+    private void describe(final int account) {
+        if (described.add(state.accounts.id(account))) {
+            accounts.account(account, state.deadManTimers.deadline(account));
         }
     }
 
-    private void writeDetails(final Account account) {
+    private void writeDetails(final int account) {
         if (query.has(Detail.SUB_ACCOUNTS)) {
-            Stream.of(account.subAccounts).forEach(this::describe);
+            IntStream.of(state.details.subAccounts(account)).forEach(this::describe);
         }
         if (query.has(Detail.BALANCES)) {
             writeBalances(account);
@@ -106,33 +105,33 @@ public final class StateExtractor {
         if (query.has(Detail.API_KEYS)) {
             writeApiKeys(account);
         }
-        if (query.has(Detail.WITHDRAWALS) && account.openWithdrawals > 0) {
-            withdrawing.add(account.id);
+        if (query.has(Detail.WITHDRAWALS) && state.details.openWithdrawals(account) > 0) {
+            withdrawing.add(state.accounts.id(account));
         }
-        if (query.has(Detail.VOLUME) && account.volume != null) {
+        if (query.has(Detail.VOLUME) && state.details.volume(account) != null) {
             final FeeSnapshot fees = new FeeSnapshot(state);
-            fees.writeFirm(output, account.volume);
-            fees.writeDays(output, account.volume, state.time);
+            fees.writeFirm(output, state.details.volume(account));
+            fees.writeDays(output, state.details.volume(account), state.time);
         }
     }
 
-    private void writeBalances(final Account account) {
-        for (int place = account.firstBalance(); place != Balances.END; place = account.nextBalance(place)) {
-            accounts.balance(account, state.assets.inSlot(account.assetSlotAt(place)));
-        }
+    private void writeBalances(final int account) {
+        state.balances.forEach(
+                account, (owner, slot, available, held) -> accounts.balance(account, state.assets.inSlot(slot)));
     }
 
-    private void writePositions(final Account account) {
-        for (AccountPosition position = account.firstPosition; position != null; position = position.next) {
+    private void writePositions(final int account) {
+        for (AccountPosition position = state.details.firstPosition(account);
+                position != null;
+                position = position.next) {
             if (position.hasPositionOrLimits()) {
                 protections.position(position);
             }
         }
     }
 
-    private void writeApiKeys(final Account account) {
-        for (int i = 0; i < account.apiKeyCount; i++) {
-            final long id = account.apiKeyIds[i];
+    private void writeApiKeys(final int account) {
+        for (final long id : state.details.apiKeyIds(account)) {
             registries.apiKey(state.apiKeys.get(id));
             for (final KeySpendingLimit spendingLimit : state.spendingLimits.ofKey(id)) {
                 new SpendingSnapshot(state).writeLimit(output, spendingLimit);
@@ -141,15 +140,17 @@ public final class StateExtractor {
     }
 
     /** Returns the first order that does not fit on the page, or null if all do. */
-    private EngineOrder writeOrders(final Account account) {
+    private int writeOrders(final int account) {
         if (!query.has(Detail.ORDERS)) {
             if (query.scope() == Scope.OWNER_OF_ORDER) {
                 orders.order(state.openOrders.get(query.id()));
             }
-            return null;
+            return NO_ORDER;
         }
-        EngineOrder order = account.id == query.from().account() ? resume(account) : state.accountOrders.first(account);
-        while (order != null && orderCount < query.limit()) {
+        int order = state.accounts.id(account) == query.from().account()
+                ? resume(account)
+                : state.accountOrders.first(account);
+        while (order != NO_ORDER && orderCount < query.limit()) {
             orders.order(order);
             orderCount++;
             order = state.accountOrders.next(order);
@@ -158,11 +159,13 @@ public final class StateExtractor {
     }
 
     /** Finds the cursor's order, or the next one if it has closed since the previous page. */
-    private EngineOrder resume(final Account account) {
+    private int resume(final int account) {
         final long id = query.from().orderId();
-        final EngineOrder exact = state.openOrders.get(id);
-        EngineOrder order = exact != null && exact.account == account ? exact : state.accountOrders.first(account);
-        while (order != null && order.id < id) {
+        final int exact = state.openOrders.get(id);
+        int order = exact != NO_ORDER && state.orders.account(exact) == account
+                ? exact
+                : state.accountOrders.first(account);
+        while (order != NO_ORDER && state.orders.id(order) < id) {
             order = state.accountOrders.next(order);
         }
         return order;
@@ -173,9 +176,9 @@ public final class StateExtractor {
      * them are scanned once per page.
      */
     private void writeWithdrawals() {
-        final WithdrawalSnapshotWriter withdrawals = new WithdrawalSnapshotWriter(output);
+        final WithdrawalSnapshotWriter withdrawals = new WithdrawalSnapshotWriter(state, output);
         for (final Withdrawal withdrawal : state.withdrawals.all()) {
-            if (withdrawing.contains(withdrawal.account().id)) {
+            if (withdrawing.contains(state.accounts.id(withdrawal.account()))) {
                 withdrawals.open(withdrawal);
             }
         }

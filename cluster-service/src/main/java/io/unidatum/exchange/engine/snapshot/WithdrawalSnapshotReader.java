@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.FixedText;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
@@ -87,9 +87,9 @@ final class WithdrawalSnapshotReader {
                 address));
     }
 
-    private Account account(final long id) {
-        final Account account = state.accounts.get(id);
-        check(account != null, "a withdrawal belongs to an unknown account");
+    private int account(final long id) {
+        final int account = state.accounts.get(id);
+        check(account != NO_ACCOUNT, "a withdrawal belongs to an unknown account");
         return account;
     }
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.engine.snapshot;
 
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.engine.state.WithdrawalDays;
 import io.unidatum.exchange.engine.state.WithdrawalRules;
@@ -16,9 +17,11 @@ final class WithdrawalSnapshotWriter {
     private final WithdrawalCounterStateEncoder counterState = new WithdrawalCounterStateEncoder();
     private final OpenWithdrawalStateEncoder openState = new OpenWithdrawalStateEncoder();
     private final WithdrawalDayStateEncoder dayState = new WithdrawalDayStateEncoder();
+    private final ExchangeState state;
     private final SnapshotOutput output;
 
-    WithdrawalSnapshotWriter(final SnapshotOutput output) {
+    WithdrawalSnapshotWriter(final ExchangeState state, final SnapshotOutput output) {
+        this.state = state;
         this.output = output;
     }
 
@@ -58,7 +61,7 @@ final class WithdrawalSnapshotWriter {
         openState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .withdrawalId(withdrawal.id())
-                .account(withdrawal.account().id)
+                .account(state.accounts.id(withdrawal.account()))
                 .assetId(withdrawal.asset().id)
                 .amount(withdrawal.amount())
                 .fee(withdrawal.fee())

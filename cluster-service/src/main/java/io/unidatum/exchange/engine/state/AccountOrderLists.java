@@ -1,129 +1,137 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Maintains each account's open orders in a linked list, sorted by id. The links are order numbers in one dense array,
- * so adding or removing an order does not bring its neighbours into the cache.
+ * Maintains each account's open orders in a linked list, sorted by id. The links are in one dense array, so adding or
+ * removing an order does not bring its neighbours' records into the cache.
  */
 public final class AccountOrderLists {
-    /** The order number that ends a list. */
-    public static final int END = -1;
-
     private static final int INITIAL_CAPACITY = 1024;
 
-    private final OrderPool pool;
-    /** For each order number, its predecessor and then its successor. */
+    private final OrderRecords orders;
+    private final AccountRecords accounts;
+
+    /** For each order's number, its predecessor and then its successor. What is written for NO_ORDER is never used. */
     private int[] links = new int[2 * INITIAL_CAPACITY];
+
     /** The highest id in any list so far. An order with a higher one is the last of its account. */
     private long highestId;
 
-    AccountOrderLists(final OrderPool pool) {
-        this.pool = pool;
+    AccountOrderLists(final OrderRecords orders, final AccountRecords accounts) {
+        this.orders = orders;
+        this.accounts = accounts;
     }
 
-    /** The account's open order with the lowest id; null if it has none. */
-    public EngineOrder first(final Account account) {
-        return order(account.firstOrder);
+    /** The account's open order with the lowest id; NO_ORDER if it has none. */
+    public int first(final int account) {
+        return accounts.firstOrder(account);
     }
 
-    /** The account's first open order whose id is at least the given one, or null. Searches from the newest. */
-    public EngineOrder firstFrom(final Account account, final long id) {
-        final EngineOrder first = first(account);
-        if (first == null || first.id >= id) {
+    /** The account's first open order whose id is at least the given one, or NO_ORDER. Searches from the newest. */
+    public int firstFrom(final int account, final long id) {
+        final int first = first(account);
+        if (first == NO_ORDER || orders.id(first) >= id) {
             return first;
         }
-        EngineOrder found = null;
-        for (EngineOrder order = order(account.lastOrder); order.id >= id; order = previous(order)) {
+        int found = NO_ORDER;
+        for (int order = accounts.lastOrder(account); orders.id(order) >= id; order = previous(order)) {
             found = order;
         }
         return found;
     }
 
-    /** The open order of the same account with the next higher id; null if there is none. */
-    public EngineOrder next(final EngineOrder order) {
-        return order(links[successor(order.number)]);
+    /** The open order of the same account with the next higher id; NO_ORDER if there is none. */
+    public int next(final int order) {
+        return links[successor(order)];
     }
 
-    /** The open order of the same account with the next lower id; null if there is none. */
-    public EngineOrder previous(final EngineOrder order) {
-        return order(links[predecessor(order.number)]);
+    /** The open order of the same account with the next lower id; NO_ORDER if there is none. */
+    public int previous(final int order) {
+        return links[predecessor(order)];
     }
 
     /** Inserts an order in id order, searching from the tail because new orders have the highest ids. */
-    void add(final EngineOrder order) {
-        int before = order.account.lastOrder;
-        while (order.id < highestId && before != END && pool.get(before).id > order.id) {
-            before = links[predecessor(before)];
+    void add(final int account, final int order) {
+        if (orders.id(order) > highestId) {
+            append(account, order);
+        } else {
+            insert(account, order);
         }
-        insertAfter(before, order);
     }
 
-    /** Appends an order regardless of its id. The caller must call {@link #sort} afterwards. */
-    void append(final EngineOrder order) {
-        insertAfter(order.account.lastOrder, order);
+    /** Appends an order. Unless it has the account's highest id, the caller must call {@link #sort} afterwards. */
+    void append(final int account, final int order) {
+        makeRoomFor(order);
+        final int last = accounts.lastOrder(account);
+        links[predecessor(order)] = last;
+        links[successor(order)] = NO_ORDER;
+        links[successor(last)] = order;
+        accounts.lastOrder(account, order);
+        if (last == NO_ORDER) {
+            accounts.firstOrder(account, order);
+        }
+        highestId = Math.max(highestId, orders.id(order));
     }
 
-    void remove(final EngineOrder order) {
-        join(order.account, links[predecessor(order.number)], links[successor(order.number)]);
+    void remove(final int account, final int order) {
+        join(account, previous(order), next(order));
     }
 
     /** Sorts the account's orders by id. Allocates. */
-    public void sort(final Account account) {
-        if (account.firstOrder == account.lastOrder) {
+    public void sort(final int account) {
+        if (accounts.openOrders(account) < 2) {
             return;
         }
-        final List<EngineOrder> orders = new ArrayList<>();
-        for (EngineOrder order = first(account); order != null; order = next(order)) {
-            orders.add(order);
+        final List<Integer> sorted = new ArrayList<>();
+        for (int order = first(account); order != NO_ORDER; order = next(order)) {
+            sorted.add(order);
         }
-        orders.sort(Comparator.comparingLong(order -> order.id));
-        join(account, END, END);
-        orders.forEach(this::append);
+        sorted.sort(Comparator.comparingLong(orders::id));
+        join(account, NO_ORDER, NO_ORDER);
+        sorted.forEach(order -> append(account, order));
     }
 
-    /** Prefetches an order's links; see {@code Lookahead}. */
-    long touch(final EngineOrder order) {
-        return predecessor(order.number) < links.length ? links[predecessor(order.number)] : 0;
+    private void insert(final int account, final int order) {
+        makeRoomFor(order);
+        int before = accounts.lastOrder(account);
+        int after = NO_ORDER;
+        while (before != NO_ORDER && orders.id(before) > orders.id(order)) {
+            after = before;
+            before = previous(before);
+        }
+        join(account, before, order);
+        join(account, order, after);
     }
 
-    private void insertAfter(final int before, final EngineOrder order) {
-        if (successor(order.number) >= links.length) {
-            links = Arrays.copyOf(links, 2 * pool.capacity());
-        }
-        final Account account = order.account;
-        final int after =
-                before == account.lastOrder ? END : before == END ? account.firstOrder : links[successor(before)];
-        join(account, before, order.number);
-        join(account, order.number, after);
-        highestId = Math.max(highestId, order.id);
-    }
-
-    private void join(final Account account, final int before, final int after) {
-        if (before == END) {
-            account.firstOrder = after;
-        } else {
-            links[successor(before)] = after;
-        }
-        if (after == END) {
-            account.lastOrder = before;
-        } else {
-            links[predecessor(after)] = before;
+    private void makeRoomFor(final int order) {
+        if (successor(order) >= links.length) {
+            links = Arrays.copyOf(links, 2 * Integer.highestOneBit(successor(order)));
         }
     }
 
-    private EngineOrder order(final int number) {
-        return number == END ? null : pool.get(number);
+    private void join(final int account, final int before, final int after) {
+        links[successor(before)] = after;
+        links[predecessor(after)] = before;
+        accounts.firstOrder(account, ifNone(before, after, accounts.firstOrder(account)));
+        accounts.lastOrder(account, ifNone(after, before, accounts.lastOrder(account)));
     }
 
-    private static int predecessor(final int number) {
-        return 2 * number;
+    /** Chooses without a branch, because whether an order is at an end of its list cannot be predicted. */
+    private static int ifNone(final int order, final int then, final int otherwise) {
+        return otherwise ^ (otherwise ^ then) & order - 1 >> Integer.SIZE - 1;
     }
 
-    private static int successor(final int number) {
-        return 2 * number + 1;
+    private static int predecessor(final int order) {
+        return 2 * OrderRecords.number(order);
+    }
+
+    private static int successor(final int order) {
+        return 2 * OrderRecords.number(order) + 1;
     }
 }

@@ -4,17 +4,17 @@ import io.unidatum.exchange.protocol.Position;
 
 /** An account's state in one instrument: position, risk limits, open quantities and quotes. */
 public final class AccountPosition {
-    public final Account account;
+    public final int account;
     public final Instrument instrument;
     public final Position position = new Position();
 
     /** The limits for this instrument; null if the account's defaults apply. */
     public RiskLimits limits;
 
-    /** Open quantity of all buy orders, kept only while the account is {@link Account#limited}. */
+    /** Open quantity of all buy orders, kept only while the account is subject to limits. */
     public long openBuyLots;
 
-    /** Open quantity of all sell orders, kept only while the account is {@link Account#limited}. */
+    /** Open quantity of all sell orders, kept only while the account is subject to limits. */
     public long openSellLots;
 
     /** The open orders of the last mass quote; null if there has been none. */
@@ -23,21 +23,18 @@ public final class AccountPosition {
     /** The market-maker protection; null if it is off. */
     public MakerProtection protection;
 
-    /** The number of orders that refer to this object. */
-    int references;
-
     /** Whether it counts against the exchange's capacity; see {@link AccountPositions#recount}. */
     boolean isCounted;
 
     /** Whether this position is queued for removal. It is removed only if it is still unused when it is dequeued. */
     boolean isQueued;
 
-    /** Neighbours in the list that starts at {@link Account#firstPosition}. */
+    /** Neighbours in the list that starts at {@link AccountDetails#firstPosition}. */
     AccountPosition previous;
 
     public AccountPosition next;
 
-    AccountPosition(final Account account, final Instrument instrument) {
+    AccountPosition(final int account, final Instrument instrument) {
         this.account = account;
         this.instrument = instrument;
     }
@@ -49,5 +46,18 @@ public final class AccountPosition {
 
     public boolean hasPositionOrLimits() {
         return limits != null || !position.isBlank();
+    }
+
+    /** Returns the quotes, which exist from now on. */
+    public Quotes obtainQuotes() {
+        if (quotes == null) {
+            quotes = new Quotes();
+        }
+        return quotes;
+    }
+
+    /** Whether any open order is counted or listed here. */
+    boolean hasOrders() {
+        return (openBuyLots | openSellLots) != 0 || quotes != null && quotes.size() != 0;
     }
 }

@@ -8,7 +8,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The positions of all accounts, by account and instrument. Entries are created on first use, and dropped some time
- * after they have become blank and no order refers to them.
+ * after they have become blank and no open order is counted or listed in them.
  */
 public final class AccountPositions {
     private static final int INITIAL_CAPACITY = 1024;
@@ -21,7 +21,16 @@ public final class AccountPositions {
 
     private final Long2ObjectHashMap<AccountPosition> byKey = new Long2ObjectHashMap<>(INITIAL_CAPACITY, LOAD_FACTOR);
     private final ArrayDeque<AccountPosition> unused = new ArrayDeque<>();
+    private final OrderRecords orders;
+    private final AccountRecords accounts;
+    private final AccountDetails details;
     private int size;
+
+    AccountPositions(final OrderRecords orders, final AccountRecords accounts) {
+        this.orders = orders;
+        this.accounts = accounts;
+        this.details = accounts.details;
+    }
 
     /** The number of positions that are not blank. */
     int size() {
@@ -29,20 +38,12 @@ public final class AccountPositions {
     }
 
     /** Finds an account's position; null if it has none. */
-    public AccountPosition get(final Account account, final Instrument instrument) {
-        final AccountPosition recent = account.recentPosition;
-        if (recent != null && recent.instrument == instrument) {
-            return recent;
-        }
-        final AccountPosition found = byKey.get(key(account, instrument));
-        if (found != null) {
-            account.recentPosition = found;
-        }
-        return found;
+    public AccountPosition get(final int account, final Instrument instrument) {
+        return byKey.get(key(account, instrument));
     }
 
     /** Returns the position, creating it if necessary. */
-    public AccountPosition obtain(final Account account, final Instrument instrument) {
+    public AccountPosition obtain(final int account, final Instrument instrument) {
         AccountPosition found = get(account, instrument);
         if (found == null) {
             found = new AccountPosition(account, instrument);
@@ -52,29 +53,17 @@ public final class AccountPositions {
         return found;
     }
 
-    /** Returns the position for the order's account and instrument, caching it in the order. */
-    public AccountPosition of(final EngineOrder order) {
-        if (order.position == null) {
-            order.position = obtain(order.account, order.instrument);
-            order.position.references++;
-        }
-        return order.position;
+    /** Returns the position for the order's account and instrument, creating it if necessary. */
+    public AccountPosition of(final int order) {
+        return obtain(orders.account(order), orders.instrument(order));
     }
 
-    /** Releases the position that an order has cached, when the order closes. */
-    public void release(final EngineOrder order) {
-        if (order.position != null) {
-            order.position.references--;
-            recount(order.position);
-        }
-    }
-
-    /** Updates the counts. Call this after obtaining a position or changing whether it is blank. */
+    /** Updates the counts. Call this after obtaining a position, or changing whether it is blank or has orders. */
     public void recount(final AccountPosition position) {
         if (position.isCounted == position.isBlank()) {
             position.isCounted = !position.isCounted;
             final int change = position.isCounted ? 1 : -1;
-            position.account.positionCount += change;
+            details.countPositions(position.account, change);
             size += change;
         }
         if (isUnused(position) && !position.isQueued) {
@@ -97,17 +86,14 @@ public final class AccountPositions {
             if (isUnused(position)) {
                 byKey.remove(key(position.account, position.instrument));
                 unlink(position);
-                position.account.recentPosition = null;
             }
         }
     }
 
-    Quotes quotes(final EngineOrder order) {
+    void removeQuote(final int order) {
         final AccountPosition position = of(order);
-        if (position.quotes == null) {
-            position.quotes = new Quotes();
-        }
-        return position.quotes;
+        position.quotes.remove(order);
+        recount(position);
     }
 
     /** Returns a new list of all non-blank positions, sorted by account and then instrument. */
@@ -118,22 +104,22 @@ public final class AccountPositions {
                 sorted.add(position);
             }
         });
-        sorted.sort(Comparator.<AccountPosition>comparingLong(position -> position.account.id)
+        sorted.sort(Comparator.<AccountPosition>comparingLong(position -> accounts.id(position.account))
                 .thenComparingLong(position -> position.instrument.id));
         return sorted;
     }
 
-    private static void link(final AccountPosition position) {
-        position.next = position.account.firstPosition;
+    private void link(final AccountPosition position) {
+        position.next = details.firstPosition(position.account);
         if (position.next != null) {
             position.next.previous = position;
         }
-        position.account.firstPosition = position;
+        details.firstPosition(position.account, position);
     }
 
-    private static void unlink(final AccountPosition position) {
+    private void unlink(final AccountPosition position) {
         if (position.previous == null) {
-            position.account.firstPosition = position.next;
+            details.firstPosition(position.account, position.next);
         } else {
             position.previous.next = position.next;
         }
@@ -143,10 +129,10 @@ public final class AccountPositions {
     }
 
     private static boolean isUnused(final AccountPosition position) {
-        return !position.isCounted && position.references == 0;
+        return !position.isCounted && !position.hasOrders();
     }
 
-    private static long key(final Account account, final Instrument instrument) {
-        return (long) account.slot << Integer.SIZE | instrument.slot;
+    private static long key(final int account, final Instrument instrument) {
+        return (long) AccountRecords.number(account) << Integer.SIZE | instrument.slot;
     }
 }

@@ -1,31 +1,28 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.MutableLong;
+import java.util.Arrays;
+import org.agrona.collections.Long2LongHashMap;
 
 /**
- * All accounts, including the reserved ones. Ids below 2<sup>24</sup> index directly into paged arrays. Higher ids,
- * which an operator may also assign, use a hash map.
+ * All accounts, including the reserved ones, by id and in the order of their ids. Ids below 2<sup>24</sup> index
+ * directly into paged arrays. Higher ids, which an operator may also assign, use a hash map.
  */
-public final class AccountRegistry {
+public final class AccountRegistry extends AccountRecords {
     private static final int PAGE_BITS = 12;
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
     private static final int PAGES = 1 << 12;
     private static final long PAGED_IDS = (long) PAGES * PAGE_SIZE;
-    private static final Comparator<Account> BY_ID = Comparator.comparingLong(account -> account.id);
+    private static final int INITIAL_CAPACITY = 64;
 
-    private final Account[][] pages = new Account[PAGES][];
-    private final Long2ObjectHashMap<Account> others = new Long2ObjectHashMap<>();
-    private final List<Account> all = new ArrayList<>();
-    private final List<Account> bySlot = new ArrayList<>();
-    private final MutableLong balanceCount = new MutableLong();
+    private final int[][] byId = new int[PAGES][];
+    private final Long2LongHashMap others = new Long2LongHashMap(NO_ACCOUNT);
     private final SnapshotBarrier barrier;
+    private int[] all = new int[INITIAL_CAPACITY];
+    private int size;
 
     /** The length of the sorted prefix of {@link #all}. */
     private int sortedCount;
@@ -37,82 +34,91 @@ public final class AccountRegistry {
         this.barrier = barrier;
     }
 
-    public Account get(final long id) {
-        if (id < 0 || id >= PAGED_IDS) {
-            return barrier.preserve(others.get(id));
-        }
-        final Account[] page = pages[(int) (id >>> PAGE_BITS)];
-        return page == null ? null : barrier.preserve(page[(int) id & PAGE_SIZE - 1]);
+    /** Finds an account, which may then be changed; NO_ACCOUNT if the id is unknown. */
+    public int get(final long id) {
+        return barrier.preserveAccount(find(id));
     }
 
-    /** Finds a customer's account; null if the id is reserved or unknown. */
-    public Account customer(final long id) {
-        return id < ReservedAccounts.FIRST_CUSTOMER ? null : get(id);
+    /** Finds an account only to read it. */
+    public int find(final long id) {
+        if (id < 0 || id >= PAGED_IDS) {
+            return (int) others.get(id);
+        }
+        final int[] page = byId[(int) (id >>> PAGE_BITS)];
+        return page == null ? NO_ACCOUNT : page[(int) id & PAGE_SIZE - 1];
+    }
+
+    /** Finds a customer's account; NO_ACCOUNT if the id is reserved or unknown. */
+    public int customer(final long id) {
+        return id < ReservedAccounts.FIRST_CUSTOMER ? NO_ACCOUNT : get(id);
     }
 
     public static RejectReason nonCustomerReason(final long id) {
         return id < ReservedAccounts.FIRST_CUSTOMER ? RejectReason.RESERVED_ACCOUNT : RejectReason.UNKNOWN_ACCOUNT;
     }
 
-    /** The number of non-zero balances of all accounts. */
-    long balanceCount() {
-        return balanceCount.get();
-    }
-
-    public Account create(final long id) {
-        final Account account = new Account(id, all.size(), balanceCount);
+    public int create(final long id) {
+        final int account = createRecord(id);
         if (id < 0 || id >= PAGED_IDS) {
             others.put(id, account);
         } else {
             final int page = (int) (id >>> PAGE_BITS);
-            if (pages[page] == null) {
-                pages[page] = new Account[PAGE_SIZE];
+            if (byId[page] == null) {
+                byId[page] = new int[PAGE_SIZE];
             }
-            pages[page][(int) id & PAGE_SIZE - 1] = account;
+            byId[page][(int) id & PAGE_SIZE - 1] = account;
         }
-        if (sortedCount == all.size() && (all.isEmpty() || all.get(sortedCount - 1).id < id)) {
+        if (sortedCount == size && (size == 0 || id(all[size - 1]) < id)) {
             sortedCount++;
         }
-        all.add(account);
-        bySlot.add(account);
+        if (size == all.length) {
+            all = Arrays.copyOf(all, 2 * size);
+        }
+        all[size++] = account;
         return account;
     }
 
     /** Returns the lowest unused sub-account id. */
     public long freeSubAccountId() {
-        while (get(searchedId) != null) {
+        while (find(searchedId) != NO_ACCOUNT) {
             searchedId++;
         }
         return searchedId;
     }
 
-    /** Finds an account of a firm, its master included; null if the firm has none with this id. */
-    public Account ofFirm(final Account master, final long id) {
-        final Account account = get(id);
-        return account != null && account.master == master ? account : null;
+    /** Finds an account of a firm, its master included; NO_ACCOUNT if the firm has none with this id. */
+    public int ofFirm(final int master, final long id) {
+        final int account = get(id);
+        return account != NO_ACCOUNT && master(account) == master ? account : NO_ACCOUNT;
     }
 
     public int size() {
-        return all.size();
-    }
-
-    public Account inSlot(final int slot) {
-        return bySlot.get(slot);
+        return size;
     }
 
     /** Returns the account at an index in id order, as of the last {@link #firstFrom}. */
-    public Account at(final int index) {
-        return all.get(index);
+    public int at(final int index) {
+        return all[index];
     }
 
     /** Returns the index, in id order, of the first account whose id is at least the given one. */
     public int firstFrom(final long id) {
         sort();
+        return firstFrom(id, size);
+    }
+
+    /** Returns a new array of all accounts, by ascending id. */
+    public int[] sorted() {
+        sort();
+        return Arrays.copyOf(all, size);
+    }
+
+    private int firstFrom(final long id, final int end) {
         int low = 0;
-        int high = all.size();
+        int high = end;
         while (low < high) {
             final int middle = low + high >>> 1;
-            if (all.get(middle).id < id) {
+            if (id(all[middle]) < id) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -121,31 +127,25 @@ public final class AccountRegistry {
         return low;
     }
 
-    /** All accounts by ascending id. */
-    public List<Account> sorted() {
-        sort();
-        return Collections.unmodifiableList(all);
-    }
-
     /**
-     * Merges the accounts that were created out of order into the sorted prefix. This only moves references, whereas
+     * Merges the accounts that were created out of order into the sorted prefix. This only moves indexes, whereas
      * sorting the whole list would read every account and delay trading.
      */
     private void sort() {
-        if (sortedCount == all.size()) {
+        if (sortedCount == size) {
             return;
         }
-        final List<Account> added = new ArrayList<>(all.subList(sortedCount, all.size()));
-        added.sort(BY_ID);
+        final long[] added = Arrays.stream(all, sortedCount, size)
+                .mapToLong(this::id)
+                .sorted()
+                .toArray();
         int end = sortedCount;
-        for (int i = added.size() - 1; i >= 0; i--) {
-            final int start = -Collections.binarySearch(all.subList(0, end), added.get(i), BY_ID) - 1;
-            for (int from = end - 1; from >= start; from--) {
-                all.set(from + i + 1, all.get(from));
-            }
-            all.set(start + i, added.get(i));
+        for (int i = added.length - 1; i >= 0; i--) {
+            final int start = firstFrom(added[i], end);
+            System.arraycopy(all, start, all, start + i + 1, end - start);
+            all[start + i] = find(added[i]);
             end = start;
         }
-        sortedCount = all.size();
+        sortedCount = size;
     }
 }

@@ -27,8 +27,10 @@ public final class ApiKeys {
 
     private final TreeMap<Long, ApiKey> keys = new TreeMap<>();
     private final SnapshotBarrier barrier;
+    private final AccountDetails details;
 
-    ApiKeys(final SnapshotBarrier barrier) {
+    ApiKeys(final SnapshotBarrier barrier, final AccountDetails details) {
+        this.details = details;
         this.barrier = barrier;
     }
 
@@ -40,10 +42,10 @@ public final class ApiKeys {
         return keys.get(id);
     }
 
-    public void set(final Account owner, final ApiKey key) {
+    public void set(final int owner, final ApiKey key) {
         barrier.preserveApiKey(key.id());
         if (keys.put(key.id(), key) == null) {
-            owner.addApiKey(key.id());
+            details.addApiKey(owner, key.id());
         }
     }
 

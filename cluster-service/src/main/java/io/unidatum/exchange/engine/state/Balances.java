@@ -1,183 +1,193 @@
 package io.unidatum.exchange.engine.state;
 
-import org.agrona.BitUtil;
-import org.agrona.collections.MutableLong;
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_CELL;
+
+import io.unidatum.exchange.engine.base.RecordTable;
+import org.agrona.collections.Int2IntHashMap;
 
 /**
- * An account's available and held balances. An account typically holds few assets, so balances are stored in a small
- * open-addressed table keyed by asset slot, with three words and no object per asset. Zero balances are dropped
- * whenever the table is resized, so its size follows what the account holds and not what it once held.
+ * The available and held balances of all accounts. Four balances of an account are cells of its own record, where
+ * finding one costs no further cache miss; see {@link AccountRecords}. Any further ones are records of this table,
+ * which are freed when they become zero.
+ *
+ * <pre>
+ * word
+ *      +-------------------------------------------------------------+
+ *   0  | available                                                   |
+ *   1  | held                                                        |
+ *      +-------------------------------------------------------------+
+ * </pre>
+ *
+ * <p>A balance is addressed by its cell, or by the complement of its record here.
  */
-public abstract class Balances {
-    /** The sentinel index that marks the end of an iteration over the balances. */
-    public static final int END = -1;
+public final class Balances extends RecordTable {
+    /** Receives the balances of an account. */
+    @FunctionalInterface
+    public interface Visitor {
+        void onBalance(int account, int assetSlot, long available, long held);
+    }
 
-    private static final int WORDS = 3;
-    private static final int AVAILABLE = 1;
-    private static final int HELD = 2;
-    private static final int INITIAL_ASSETS = 4;
-    private static final long[] NOTHING = new long[WORDS];
+    private static final int AVAILABLE = 0;
+    private static final int HELD = 1;
+    private static final int WORDS = 2;
 
-    /** Tables of up to this many entries never shrink, so that emptying and refilling a balance allocates nothing. */
-    private static final int SMALL_TABLE = 8;
+    /** An index of up to this many entries never shrinks, so emptying and refilling a balance allocates nothing. */
+    private static final int SMALL_INDEX = 16;
 
     private static final int SHRINK_RATIO = 8;
 
-    /** The number of non-zero balances of all accounts. */
-    private final MutableLong exchangeCount;
+    private final AccountRecords accounts;
+    private final AccountDetails details;
+    private long size;
 
-    /** A power-of-two number of entries, each holding the asset slot + 1 (0 if empty), available and held. */
-    private long[] table = NOTHING;
-
-    /** The number of entries minus one. */
-    private int mask;
-
-    private int assets;
-    private int nonZero;
-
-    Balances(final MutableLong exchangeCount) {
-        this.exchangeCount = exchangeCount;
+    Balances(final AccountRecords accounts) {
+        super(WORDS);
+        this.accounts = accounts;
+        this.details = accounts.details;
     }
 
-    /** The number of assets with a non-zero balance. */
-    public final int balanceCount() {
-        return nonZero;
+    /** The number of balances of all accounts that are not zero. */
+    long size() {
+        return size;
     }
 
-    public final boolean holds(final Asset asset) {
-        return !isZero(table, find(asset));
+    /** The number of assets in which an account's balance is not zero. */
+    public int count(final int account) {
+        return accounts.balanceCount(account);
     }
 
-    /** Prefetches the first, middle and last word of the table; see {@code Lookahead}. */
-    public final long touchBalances() {
-        final long[] words = table;
-        return words[0] + words[words.length >> 1] + words[words.length - 1];
+    public boolean holds(final int account, final Asset asset) {
+        return !isZero(find(account, asset));
     }
 
-    public final long available(final Asset asset) {
-        return table[find(asset) + AVAILABLE];
+    public long available(final int account, final Asset asset) {
+        return availableAt(find(account, asset));
     }
 
-    public final long held(final Asset asset) {
-        return table[find(asset) + HELD];
+    public long held(final int account, final Asset asset) {
+        return heldAt(find(account, asset));
     }
 
-    /** Returns the available balance at an index from {@link #find}. Any change can invalidate the index. */
-    public final long availableAt(final int place) {
-        return table[place + AVAILABLE];
+    /** Returns the address of a balance, for reading both of its parts. Any change can invalidate it. */
+    public int find(final int account, final Asset asset) {
+        final int cell = accounts.cellOf(account, asset.slot);
+        return cell == NO_CELL ? findFurther(account, asset) : cell;
     }
 
-    public final long heldAt(final int place) {
-        return table[place + HELD];
+    public long availableAt(final int balance) {
+        return balance >= 0 ? accounts.availableIn(balance) : get(~balance, AVAILABLE);
     }
 
-    public final int assetSlotAt(final int place) {
-        return (int) table[place] - 1;
+    public long heldAt(final int balance) {
+        return balance >= 0 ? accounts.heldIn(balance) : get(~balance, HELD);
     }
 
-    /** Begins an iteration over the indexes of the non-zero balances, in no particular order. */
-    public final int firstBalance() {
-        return nextBalance(-WORDS);
-    }
-
-    public final int nextBalance(final int place) {
-        for (int next = place + WORDS; next < table.length; next += WORDS) {
-            if (!isZero(table, next)) {
-                return next;
+    /** Visits the balances of an account that are not zero, in no particular order. Does not allocate. */
+    public void forEach(final int account, final Visitor visitor) {
+        for (int i = 0; i < AccountRecords.CELLS; i++) {
+            final int cell = accounts.cellAt(account, i);
+            if (!isZero(cell)) {
+                visitor.onBalance(account, accounts.assetSlotAt(account, i), availableAt(cell), heldAt(cell));
             }
         }
-        return END;
+        final Int2IntHashMap further = details.furtherBalances(account);
+        if (further == null) {
+            return;
+        }
+        for (final Int2IntHashMap.EntryIterator entries = further.entrySet().iterator(); entries.hasNext(); ) {
+            entries.next();
+            final int record = entries.getIntValue();
+            visitor.onBalance(account, entries.getIntKey(), get(record, AVAILABLE), get(record, HELD));
+        }
     }
 
     /** Adjusts the available balance. The caller must ensure that it does not become negative. */
-    public final void addAvailable(final Asset asset, final long amount) {
-        final int index = ensure(asset);
-        table[index + AVAILABLE] += amount;
-        recount(index, amount);
+    public void addAvailable(final int account, final Asset asset, final long amount) {
+        add(account, asset, amount, 0);
     }
 
     /** Moves an amount from the available balance to the held balance. A negative amount releases held funds. */
-    public final void hold(final Asset asset, final long amount) {
-        final int index = ensure(asset);
-        table[index + AVAILABLE] -= amount;
-        table[index + HELD] += amount;
+    public void hold(final int account, final Asset asset, final long amount) {
+        add(account, asset, -amount, amount);
     }
 
-    public final void takeHeld(final Asset asset, final long amount) {
-        final int index = find(asset);
-        table[index + HELD] -= amount;
-        recount(index, -amount);
+    public void takeHeld(final int account, final Asset asset, final long amount) {
+        add(account, asset, 0, -amount);
     }
 
-    /** Returns the index of the asset's entry, or of an empty one. The table always has an empty entry. */
-    public final int find(final Asset asset) {
-        final int home = (asset.slot & mask) * WORDS;
-        return table[home] == asset.slot + 1 ? home : probe(asset);
-    }
-
-    private int probe(final Asset asset) {
-        final long key = asset.slot + 1L;
-        int place = asset.slot & mask;
-        while (table[place * WORDS] != key && table[place * WORDS] != 0) {
-            place = place + 1 & mask;
-        }
-        return place * WORDS;
-    }
-
-    private int ensure(final Asset asset) {
-        final int index = find(asset);
-        return table[index] == 0 ? insert(asset) : index;
-    }
-
-    private int insert(final Asset asset) {
-        if ((assets + 1) * WORDS >= table.length) {
-            resize();
-        }
-        final int index = find(asset);
-        table[index] = asset.slot + 1L;
-        assets++;
-        return index;
-    }
-
-    /** Updates the counts after an entry's total has changed by an amount. */
-    private void recount(final int index, final long amount) {
-        final long total = table[index + AVAILABLE] + table[index + HELD];
-        if (amount != 0 && (total == 0 || total == amount)) {
-            count(total == 0 ? -1 : 1);
+    /** Adjusts both parts of a balance. The caller must ensure that neither becomes negative. */
+    public void add(final int account, final Asset asset, final long toAvailable, final long toHeld) {
+        final int cell = accounts.cellOf(account, asset.slot);
+        if (cell == NO_CELL) {
+            addFurther(account, asset, toAvailable, toHeld);
+        } else {
+            addAt(account, cell, toAvailable, toHeld);
         }
     }
 
-    private void count(final int change) {
-        nonZero += change;
-        exchangeCount.addAndGet(change);
-        if (table.length > Math.max(SMALL_TABLE, nonZero * SHRINK_RATIO) * WORDS) {
-            resize();
+    private void addAt(final int account, final int balance, final long toAvailable, final long toHeld) {
+        final long available = availableAt(balance);
+        final long held = heldAt(balance);
+        if (balance >= 0) {
+            accounts.setCell(balance, available + toAvailable, held + toHeld);
+        } else {
+            set(~balance, AVAILABLE, available + toAvailable);
+            set(~balance, HELD, held + toHeld);
+        }
+        final long before = available + held;
+        final long change = toAvailable + toHeld;
+        if (change != 0 && (before == 0 || before == -change)) {
+            recount(account, before == 0 ? 1 : -1);
         }
     }
 
-    private static boolean isZero(final long[] words, final int index) {
-        return (words[index + AVAILABLE] | words[index + HELD]) == 0;
+    private void recount(final int account, final int change) {
+        accounts.countBalances(account, change);
+        size += change;
     }
 
-    private void resize() {
-        final long[] old = table;
-        assets = 0;
-        for (int i = 0; i < old.length; i += WORDS) {
-            assets += isZero(old, i) ? 0 : 1;
+    private int findFurther(final int account, final Asset asset) {
+        final Int2IntHashMap further = details.furtherBalances(account);
+        final int record = further == null ? NONE : further.get(asset.slot);
+        return record == NONE ? NO_CELL : ~record;
+    }
+
+    private void addFurther(final int account, final Asset asset, final long toAvailable, final long toHeld) {
+        if ((toAvailable | toHeld) == 0) {
+            return;
         }
-        final int places = old == NOTHING
-                ? INITIAL_ASSETS
-                : Math.max(SMALL_TABLE, BitUtil.findNextPositivePowerOfTwo(2 * (assets + 1)));
-        table = new long[places * WORDS];
-        mask = places - 1;
-        for (int i = 0; i < old.length; i += WORDS) {
-            if (!isZero(old, i)) {
-                int place = (int) (old[i] - 1) & mask;
-                while (table[place * WORDS] != 0) {
-                    place = place + 1 & mask;
-                }
-                System.arraycopy(old, i, table, place * WORDS, WORDS);
+        final int known = findFurther(account, asset);
+        final int balance = known == NO_CELL ? insert(account, asset) : known;
+        addAt(account, balance, toAvailable, toHeld);
+        if (balance < 0 && isZero(balance)) {
+            remove(account, asset);
+        }
+    }
+
+    private int insert(final int account, final Asset asset) {
+        for (int i = 0; i < AccountRecords.CELLS; i++) {
+            if (isZero(accounts.cellAt(account, i))) {
+                accounts.assetSlotAt(account, i, asset.slot);
+                return accounts.cellAt(account, i);
             }
         }
+        if (details.furtherBalances(account) == null) {
+            details.furtherBalances(account, new Int2IntHashMap(NONE));
+        }
+        final int record = allocateCleared();
+        details.furtherBalances(account).put(asset.slot, record);
+        return ~record;
+    }
+
+    private void remove(final int account, final Asset asset) {
+        final Int2IntHashMap further = details.furtherBalances(account);
+        free(further.remove(asset.slot));
+        if (further.capacity() > Math.max(SMALL_INDEX, further.size() * SHRINK_RATIO)) {
+            further.compact();
+        }
+    }
+
+    private boolean isZero(final int balance) {
+        return (availableAt(balance) | heldAt(balance)) == 0;
     }
 }

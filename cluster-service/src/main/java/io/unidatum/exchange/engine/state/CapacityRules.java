@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
@@ -48,7 +50,7 @@ public final class CapacityRules {
         return switch (resource) {
             case ORDERS -> state.openOrders.size();
             case ACCOUNTS -> state.accounts.size();
-            case BALANCES -> state.accounts.balanceCount();
+            case BALANCES -> state.balances.size();
             case POSITIONS -> state.positions.size();
             case API_KEYS -> state.apiKeys.size();
             case SPENDING_LIMITS -> state.spendingLimits.size();
@@ -60,8 +62,8 @@ public final class CapacityRules {
     }
 
     /** Checks that a command may add one item for an account. Operators may use the whole reserve. */
-    public RejectReason checkOne(final Resource resource, final Account account, final Command command) {
-        return check(resource, command.role() == Role.OPERATOR ? null : account, 1);
+    public RejectReason checkOne(final Resource resource, final int account, final Command command) {
+        return check(resource, command.role() == Role.OPERATOR ? NO_ACCOUNT : account, 1);
     }
 
     /**
@@ -70,23 +72,23 @@ public final class CapacityRules {
      * @param account the account whose firm would hold them; null if no firm's share applies.
      * @param more the net change, which always passes unless it is positive.
      */
-    public RejectReason check(final Resource resource, final Account account, final int more) {
+    public RejectReason check(final Resource resource, final int account, final int more) {
         return check(resource, usage(resource), account, more);
     }
 
-    private RejectReason check(final Resource resource, final long usage, final Account account, final int more) {
+    private RejectReason check(final Resource resource, final long usage, final int account, final int more) {
         return more <= 0 || usage + more <= unreserved(resource)
                 ? RejectReason.NONE
                 : checkReserve(resource, usage + more, account, more);
     }
 
-    private RejectReason checkReserve(
-            final Resource resource, final long after, final Account account, final int more) {
+    private RejectReason checkReserve(final Resource resource, final long after, final int account, final int more) {
         if (!state.hasCapacityLimits()) {
             return hadFixedLimit(resource) && after > resource.maximum() ? RejectReason.OVERLOADED : RejectReason.NONE;
         }
         final boolean fits = after <= limits.get(resource)
-                && (account == null || heldByFirm(resource, account.master) + more <= limits.share(resource));
+                && (account == NO_ACCOUNT
+                        || heldByFirm(resource, state.accounts.master(account)) + more <= limits.share(resource));
         return fits ? RejectReason.NONE : refusal(resource);
     }
 
@@ -94,8 +96,8 @@ public final class CapacityRules {
      * Checks the account's and the exchange's limits on open orders, and that there is capacity for the position and
      * the balance that a fill could create.
      */
-    public RejectReason checkOrders(final Account account, final Instrument instrument, final int more) {
-        if (!account.mayOpen(more)) {
+    public RejectReason checkOrders(final int account, final Instrument instrument, final int more) {
+        if (!state.accounts.mayOpen(account, more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
         final RejectReason reason = check(Resource.ORDERS, state.openOrders.size(), account, more);
@@ -106,16 +108,17 @@ public final class CapacityRules {
      * Checks that there is capacity for the position and the balance that a fill could create. This is checked when the
      * order is placed, because a fill cannot be rejected.
      */
-    public RejectReason checkFill(final Account account, final Instrument instrument) {
+    public RejectReason checkFill(final int account, final Instrument instrument) {
         final RejectReason reason = checkPosition(account, instrument);
-        if (reason != RejectReason.NONE || state.accounts.balanceCount() < unreserved(Resource.BALANCES)) {
+        if (reason != RejectReason.NONE || state.balances.size() < unreserved(Resource.BALANCES)) {
             return reason;
         }
-        return checkBalance(account, account.holds(instrument.base) ? instrument.quote : instrument.base);
+        return checkBalance(
+                account, state.balances.holds(account, instrument.base) ? instrument.quote : instrument.base);
     }
 
     /** Checks that the account has a position in the instrument, or that there is room for one. */
-    public RejectReason checkPosition(final Account account, final Instrument instrument) {
+    public RejectReason checkPosition(final int account, final Instrument instrument) {
         if (state.positions.size() < unreserved(Resource.POSITIONS)) {
             return RejectReason.NONE;
         }
@@ -124,15 +127,15 @@ public final class CapacityRules {
     }
 
     /** Checks that the account has a balance in the asset, or that there is room for one. */
-    public RejectReason checkBalance(final Account account, final Asset asset) {
-        return account.holds(asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
+    public RejectReason checkBalance(final int account, final Asset asset) {
+        return state.balances.holds(account, asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
     }
 
     /**
      * Checks that there is capacity for a withdrawal and for the account's daily withdrawal total, which is kept until
      * midnight even if the withdrawal ends earlier.
      */
-    public RejectReason checkWithdrawal(final Account account, final Asset asset) {
+    public RejectReason checkWithdrawal(final int account, final Asset asset) {
         final WithdrawalDays days = state.withdrawals.days;
         // Allow at least one daily total per balance, so that all balances can be withdrawn on the same day.
         final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());
@@ -148,24 +151,24 @@ public final class CapacityRules {
         return resource != Resource.BALANCES && resource != Resource.POSITIONS && resource != Resource.CONNECTIONS;
     }
 
-    private static long heldByFirm(final Resource resource, final Account master) {
+    private long heldByFirm(final Resource resource, final int master) {
         long sum = held(resource, master);
-        for (final Account subAccount : master.subAccounts) {
+        for (final int subAccount : state.details.subAccounts(master)) {
             sum += held(resource, subAccount);
         }
         return sum;
     }
 
-    private static int held(final Resource resource, final Account account) {
+    private int held(final Resource resource, final int account) {
         return switch (resource) {
-            case ORDERS -> account.openOrders;
+            case ORDERS -> state.accounts.openOrders(account);
             case ACCOUNTS -> 1;
-            case BALANCES -> account.balanceCount();
-            case POSITIONS -> account.positionCount;
-            case API_KEYS -> account.apiKeyCount;
-            case SPENDING_LIMITS -> account.spendingLimitCount;
-            case CONNECTIONS -> Connections.countOf(account);
-            case WITHDRAWALS -> account.openWithdrawals;
+            case BALANCES -> state.balances.count(account);
+            case POSITIONS -> state.details.positionCount(account);
+            case API_KEYS -> state.details.apiKeyCount(account);
+            case SPENDING_LIMITS -> state.details.spendingLimitCount(account);
+            case CONNECTIONS -> state.connections.countOf(account);
+            case WITHDRAWALS -> state.details.openWithdrawals(account);
             case REQUESTS, DEPOSIT_IDS -> throw new IllegalArgumentException(resource + " has its own rules");
         };
     }

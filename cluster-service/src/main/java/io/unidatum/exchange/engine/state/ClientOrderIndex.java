@@ -1,46 +1,46 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.HashIndex;
-import io.unidatum.exchange.engine.base.KeyedHash;
 
 /** Open orders by account and client order id. */
 final class ClientOrderIndex {
     private final HashIndex index = new HashIndex();
-    private final OrderPool orders;
-    private final KeyedHash hashing;
+    private final OrderRecords orders;
 
-    ClientOrderIndex(final OrderPool orders, final KeyedHash hashing) {
+    ClientOrderIndex(final OrderRecords orders) {
         this.orders = orders;
-        this.hashing = hashing;
     }
 
     HashIndex index() {
         return index;
     }
 
-    EngineOrder find(final Account account, final ClientOrderId id) {
-        final int hash = id.hash(hashing, account.id);
+    int find(final int account, final ClientOrderId id) {
+        final int hash = id.hash();
         int place = index.first(hash);
         while (place != HashIndex.NONE) {
-            final EngineOrder order = orders.get(index.number(place));
-            if (order.account == account && id.names(order)) {
+            final int order = index.number(place);
+            if (orders.account(order) == account && orders.hasClientOrderId(order, id)) {
                 return order;
             }
             place = index.next(place, hash);
         }
-        return null;
+        return NO_ORDER;
     }
 
-    void add(final EngineOrder order) {
+    void add(final int order) {
 
-        if (order.clientHash != ClientOrderId.NO_HASH) {
-            index.add(order.clientHash, order.number);
+        if (orders.clientHash(order) != ClientOrderId.NO_HASH) {
+            index.add(orders.clientHash(order), order);
         }
     }
 
-    void remove(final EngineOrder order) {
-        if (order.clientHash != ClientOrderId.NO_HASH) {
-            index.remove(order.clientHash, order.number);
+    void remove(final int order) {
+        if (orders.clientHash(order) != ClientOrderId.NO_HASH) {
+            index.remove(orders.clientHash(order), order);
         }
     }
 }

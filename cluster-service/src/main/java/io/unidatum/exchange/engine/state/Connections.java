@@ -13,15 +13,24 @@ public final class Connections {
             Comparator.comparingLong(WatchedConnection::timedId).thenComparingLong(WatchedConnection::timedSubId);
 
     private final Long2ObjectHashMap<TreeSet<WatchedConnection>> bySession = new Long2ObjectHashMap<>();
+    private final OrderRecords orders;
+    private final AccountRecords accounts;
+    private final AccountDetails details;
     private int size;
+
+    Connections(final OrderRecords orders, final AccountRecords accounts) {
+        this.orders = orders;
+        this.accounts = accounts;
+        this.details = accounts.details;
+    }
 
     int size() {
         return size;
     }
 
     /** Finds an account's connection; null if it is not open. */
-    public WatchedConnection get(final Account account, final long id) {
-        WatchedConnection connection = account.firstConnection;
+    public WatchedConnection get(final int account, final long id) {
+        WatchedConnection connection = details.firstConnection(account);
         while (connection != null && connection.id != id) {
             connection = connection.next;
         }
@@ -29,40 +38,42 @@ public final class Connections {
     }
 
     /** Makes an order belong to a connection, or to none if that is not open or the order is to outlast it. */
-    public void assign(final EngineOrder order, final long id) {
+    public void assign(final int order, final long id) {
         final WatchedConnection connection =
-                id == 0 || order.has(OrderFlag.KEEP_ON_DISCONNECT) ? null : get(order.account, id);
-        order.connectionId = connection == null ? 0 : id;
-        if (connection != null && order.id < connection.lowestOrderId) {
-            connection.lowestOrderId = order.id;
+                id == 0 || orders.has(order, OrderFlag.KEEP_ON_DISCONNECT) ? null : get(orders.account(order), id);
+        orders.extras.connectionId(order, connection == null ? 0 : id);
+        if (connection != null && orders.id(order) < connection.lowestOrderId) {
+            connection.lowestOrderId = orders.id(order);
         }
     }
 
     /** Whether the account has the maximum number of connections. */
-    public boolean isFull(final Account account) {
+    public boolean isFull(final int account) {
         return countOf(account) >= EngineLimits.MAX_CONNECTIONS_PER_ACCOUNT;
     }
 
-    static int countOf(final Account account) {
+    int countOf(final int account) {
         int count = 0;
-        for (WatchedConnection connection = account.firstConnection; connection != null; connection = connection.next) {
+        for (WatchedConnection connection = details.firstConnection(account);
+                connection != null;
+                connection = connection.next) {
             count++;
         }
         return count;
     }
 
     /** Adds a connection, which must not already exist. */
-    public WatchedConnection open(final Account account, final long id, final long clusterSessionId) {
-        final WatchedConnection opened = new WatchedConnection(account, id);
+    public WatchedConnection open(final int account, final long id, final long clusterSessionId) {
+        final WatchedConnection opened = new WatchedConnection(account, accounts.id(account), id);
         WatchedConnection before = null;
-        WatchedConnection after = account.firstConnection;
+        WatchedConnection after = details.firstConnection(account);
         while (after != null && Long.compareUnsigned(after.id, id) < 0) {
             before = after;
             after = after.next;
         }
         opened.next = after;
         if (before == null) {
-            account.firstConnection = opened;
+            details.firstConnection(account, opened);
         } else {
             before.next = opened;
         }
@@ -77,11 +88,11 @@ public final class Connections {
     }
 
     public void close(final WatchedConnection connection) {
-        final Account account = connection.account;
-        if (account.firstConnection == connection) {
-            account.firstConnection = connection.next;
+        final int account = connection.account;
+        if (details.firstConnection(account) == connection) {
+            details.firstConnection(account, connection.next);
         } else {
-            WatchedConnection before = account.firstConnection;
+            WatchedConnection before = details.firstConnection(account);
             while (before.next != connection) {
                 before = before.next;
             }

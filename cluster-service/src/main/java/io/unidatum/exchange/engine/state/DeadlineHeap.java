@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -30,7 +32,7 @@ public final class DeadlineHeap<T extends Timed> {
 
     /** The cluster time, in ns, at which an item is due; {@link Deadlines#NEVER} if it is not in the heap. */
     public long time(final T item) {
-        return item.heapIndex() == Timed.NOT_TIMED ? Deadlines.NEVER : times[item.heapIndex()];
+        return item.heapIndex() == NO_INDEX ? Deadlines.NEVER : times[item.heapIndex()];
     }
 
     /** The item that is due first; null if there is none. */
@@ -42,7 +44,7 @@ public final class DeadlineHeap<T extends Timed> {
     public void set(final T item, final long time) {
         final long before = firstTime();
         int index = item.heapIndex();
-        if (index == Timed.NOT_TIMED) {
+        if (index == NO_INDEX) {
             if (size == items.length) {
                 items = Arrays.copyOf(items, size * 2);
                 times = Arrays.copyOf(times, size * 2);
@@ -58,7 +60,7 @@ public final class DeadlineHeap<T extends Timed> {
     /** Removes an item if it is present. */
     public void remove(final T item) {
         final int index = item.heapIndex();
-        if (index != Timed.NOT_TIMED) {
+        if (index != NO_INDEX) {
             final long before = firstTime();
             removeAt(index);
             refresh(before);
@@ -90,7 +92,7 @@ public final class DeadlineHeap<T extends Timed> {
     }
 
     private void removeAt(final int index) {
-        items[index].heapIndex(Timed.NOT_TIMED);
+        items[index].heapIndex(NO_INDEX);
         size--;
         final Timed last = items[size];
         items[size] = null;

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 /**
  * All scheduled actions of the exchange, ordered by deadline. The heaps are derived from the state and are not stored
  * in snapshots: restoring an order, account or instrument schedules its deadline again.
@@ -9,7 +11,7 @@ public final class Deadlines {
     public static final long NEVER = Long.MAX_VALUE;
 
     public final DeadlineHeap<Expiries> expiries = new DeadlineHeap<>(this::refresh);
-    public final DeadlineHeap<Account> deadManTimers = new DeadlineHeap<>(this::refresh);
+    public final DeadlineHeap<DeadManTimer> deadManTimers = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<WatchedConnection> connections = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<Instrument> instruments = new DeadlineHeap<>(this::refresh);
     public final DeadlineHeap<FirmVolume> reviews = new DeadlineHeap<>(this::refresh);
@@ -27,31 +29,29 @@ public final class Deadlines {
     }
 
     /** Schedules the expiry of an order that has an expiry time. */
-    public void addExpiry(final EngineOrder order) {
-        final Expiries own = order.instrument.expiries;
-        own.orders.set(order, order.expireTime);
-        if (own.first() == order) {
-            scheduleExpiries(order.instrument);
+    public void addExpiry(final Instrument instrument, final int order) {
+        instrument.expiries.add(order);
+        if (instrument.expiries.first() == order) {
+            scheduleExpiries(instrument);
         }
     }
 
     /** Removes an order's expiry if it is scheduled. */
-    public void removeExpiry(final EngineOrder order) {
-        final Expiries own = order.instrument.expiries;
-        final boolean wasFirst = own.first() == order;
-        own.orders.remove(order);
+    public void removeExpiry(final Instrument instrument, final int order) {
+        final boolean wasFirst = instrument.expiries.first() == order;
+        instrument.expiries.remove(order);
         if (wasFirst) {
-            scheduleExpiries(order.instrument);
+            scheduleExpiries(instrument);
         }
     }
 
     /** Schedules an instrument's first expiry. There is none during a purge, whose slices expire the orders instead. */
     void scheduleExpiries(final Instrument instrument) {
         final Expiries own = instrument.expiries;
-        if (own.first() == null || instrument.purge() != null) {
+        if (own.first() == NO_ORDER || instrument.purge() != null) {
             expiries.remove(own);
         } else {
-            expiries.set(own, own.orders.firstTime());
+            expiries.set(own, own.firstTime());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.journal.JournalRetention;
@@ -15,18 +17,26 @@ public final class ExchangeState extends VersionGates {
     public final FeeSchedule fees = new FeeSchedule();
     public final Principals principals = new Principals();
     public final AccountRegistry accounts = new AccountRegistry(barrier);
-    public final ApiKeys apiKeys = new ApiKeys(barrier);
-    public final OrderPool orderPool = new OrderPool();
-    public final AccountOrderLists accountOrders = new AccountOrderLists(orderPool);
-    public final SpendingLimitRegistry spendingLimits = new SpendingLimitRegistry(barrier, accountOrders);
+    public final AccountDetails details = accounts.details;
+    public final Balances balances = new Balances(accounts);
+    public final ApiKeys apiKeys = new ApiKeys(barrier, details);
+    public final OrderRecords orders = new OrderRecords(instruments, accounts);
+    public final OrderExtras extras = orders.extras;
+    public final SpecialTerms terms = orders.terms;
+    public final ListTerms lists = orders.lists;
+    public final AccountOrderLists accountOrders = new AccountOrderLists(orders, accounts);
+    public final SpendingLimitRegistry spendingLimits =
+            new SpendingLimitRegistry(barrier, accounts, extras, accountOrders);
+    public final OrderFunds funds = new OrderFunds(orders, balances, spendingLimits);
     public final DepositRegistry deposits = new DepositRegistry();
-    public final Withdrawals withdrawals = new Withdrawals(barrier);
-    public final AccountPositions positions = new AccountPositions();
-    public final OpenQuantities openQuantities = new OpenQuantities(positions, accountOrders);
-    public final Connections connections = new Connections();
+    public final Withdrawals withdrawals = new Withdrawals(barrier, accounts);
+    public final AccountPositions positions = new AccountPositions(orders, accounts);
+    public final OpenQuantities openQuantities = new OpenQuantities(orders, accounts, positions, accountOrders);
+    public final Connections connections = new Connections(orders, accounts);
     public final Senders senders = new Senders(barrier);
     public final OpenOrders openOrders;
     public final Deadlines deadlines = new Deadlines();
+    public final DeadManTimers deadManTimers = new DeadManTimers(accounts, deadlines);
     public final Purges purges = new Purges(deadlines);
     public final OverdueOrders overdue = new OverdueOrders(this);
     public final JournalRetention retention = new JournalRetention();
@@ -46,20 +56,20 @@ public final class ExchangeState extends VersionGates {
     public long nextOrderId = 1;
     public long nextTradeId = 1;
 
-    private Account feeAccount;
+    private int feeAccount;
 
     public ExchangeState(final int maxRememberedRequests, final long hashKey) {
         hashing = new KeyedHash(hashKey);
-        openOrders = new OpenOrders(orderPool, hashing, accountOrders, positions, openQuantities, barrier);
+        openOrders = new OpenOrders(orders, accounts, hashing, accountOrders, positions, openQuantities, barrier);
         requests = new RequestStore(maxRememberedRequests, hashing, barrier);
     }
 
     /** The account that receives every fee. It exists from the genesis on. */
-    public Account feeAccount() {
-        if (feeAccount == null) {
+    public int feeAccount() {
+        if (feeAccount == NO_ACCOUNT) {
             feeAccount = accounts.get(ReservedAccounts.FEES);
         }
-        return barrier.preserve(feeAccount);
+        return barrier.preserveAccount(feeAccount);
     }
 
     /** The most resting orders that an order may look at before it trades. */

@@ -4,17 +4,19 @@ import io.unidatum.exchange.protocol.TradingVolume;
 
 /** A firm's trading volume, scheduled for its next daily fee tier review. */
 public final class FirmVolume extends TradingVolume implements Timed {
-    public final Account master;
+    public final int master;
 
+    private final long masterId;
     private int heapIndex = NOT_TIMED;
 
-    public FirmVolume(final Account master) {
+    public FirmVolume(final int master, final long masterId) {
+        this.masterId = masterId;
         this.master = master;
     }
 
     @Override
     public long timedId() {
-        return master.id;
+        return masterId;
     }
 
     @Override

@@ -1,17 +1,18 @@
 package io.unidatum.exchange.engine.state;
 
-import io.unidatum.exchange.book.BookOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookPools;
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.book.MatchListener;
-import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.book.IndexedBook;
+import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Divisor;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.Progress;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 
 /** An instrument and its book. The book counts prices in ticks and quantities in lots. */
@@ -37,7 +38,7 @@ public final class Instrument implements Timed {
     /** The minimum order notional, expressed as ticks times lots. */
     private final long minTickLots;
 
-    public final MatchingBook<EngineOrder> book;
+    public final IndexedBook book;
     public long sequence;
     /** The last trade price; 0 if the instrument has never traded. */
     public long lastPrice;
@@ -63,8 +64,8 @@ public final class Instrument implements Timed {
 
     public long collarCommand;
 
-    public final TriggerBook triggers = new TriggerBook();
-    public final Expiries expiries = new Expiries();
+    public final TriggerBook triggers;
+    public final Expiries expiries;
     /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
     public long lowestTraded = Long.MAX_VALUE;
 
@@ -74,6 +75,8 @@ public final class Instrument implements Timed {
 
     public Instrument nextInCascade;
 
+    private final OrderRecords orders;
+    private final Asset[] heldAssets;
     private Purge purge;
     private boolean isClosedByPurge;
     private long restoredOrders;
@@ -82,7 +85,8 @@ public final class Instrument implements Timed {
     Instrument(
             final InstrumentTerms terms,
             final int slot,
-            final MatchListener<EngineOrder> listener,
+            final OrderRecords orders,
+            final IndexedListener listener,
             final BookPools pools) {
         this.slot = slot;
         id = terms.id();
@@ -97,7 +101,11 @@ public final class Instrument implements Timed {
         symbol = terms.symbol();
         notionalPerTickLot = Money.notionalPerTickLot(tickSize, lotSize);
         minTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
-        book = new MatchingBook<>(listener, pools);
+        this.orders = orders;
+        heldAssets = new Asset[] {quote, base};
+        book = new IndexedBook(orders, listener, pools);
+        triggers = new TriggerBook(orders);
+        expiries = new Expiries(orders);
     }
 
     @Override
@@ -153,14 +161,14 @@ public final class Instrument implements Timed {
     }
 
     /** Puts an order at the back of its price level. The caller writes OrderRested next. */
-    public void rest(final EngineOrder order) {
+    public void rest(final int order) {
         book.rest(order);
         onQueued(order);
     }
 
     /** Notes that the instrument's next event puts an order at the back of its price level. */
-    public void onQueued(final EngineOrder order) {
-        order.priority = sequence + 1;
+    public void onQueued(final int order) {
+        orders.priority(order, sequence + 1);
     }
 
     /**
@@ -169,17 +177,17 @@ public final class Instrument implements Timed {
      * @param publicId 0 if the snapshot has none. A counter then gives the order its priority, which stays below that
      *     of later orders because orders cannot outnumber the past events.
      */
-    public void restore(final EngineOrder order, final long publicId) {
+    public void restore(final int order, final long publicId) {
         book.rest(order);
-        order.priority = publicId == 0 ? ++restoredOrders : publicId;
+        orders.priority(order, publicId == 0 ? ++restoredOrders : publicId);
     }
 
     /** Passes each resting order to a consumer that leaves it in the book: bids, then asks, in price-time priority. */
-    public void forEachResting(final Consumer<EngineOrder> consumer) {
+    public void forEachResting(final IntConsumer consumer) {
         for (final BookSide side : BookSide.values()) {
             for (PriceLevel level = book.best(side); level != null; level = book.worse(side, level)) {
-                for (BookOrder order = level.first(); order != null; order = order.behind()) {
-                    consumer.accept((EngineOrder) order);
+                for (int order = level.firstIndex(); order != NO_ORDER; order = orders.next(order)) {
+                    consumer.accept(order);
                 }
             }
         }
@@ -192,7 +200,7 @@ public final class Instrument implements Timed {
     public void assignPublicIds(final SnapshotBarrier barrier, final Progress progress) {
         restoredOrders = 0;
         forEachResting(order -> {
-            barrier.preserve(order).priority = ++restoredOrders;
+            orders.priority(barrier.preserveOrder(order), ++restoredOrders);
             progress.step();
         });
     }
@@ -204,9 +212,9 @@ public final class Instrument implements Timed {
         highestTraded = Math.max(highestTraded, ticks);
     }
 
-    /** Prefetches this instrument's fields; see {@code Lookahead}. */
-    public long touch() {
-        return tickSize + collarReference + (isRestricted ? 1 : 0) + (triggers == null ? 1 : 0);
+    /** The asset that orders of a side hold, by the ordinal of their {@link BookSide}. */
+    public Asset heldAsset(final int sideOrdinal) {
+        return heldAssets[sideOrdinal];
     }
 
     public long nextSequence() {
@@ -240,8 +248,8 @@ public final class Instrument implements Timed {
     }
 
     /** Whether more lots can be added without the side's resting and waiting quantity exceeding 63 bits. */
-    public boolean hasRoomFor(final EngineOrder order, final long moreLots) {
-        return hasRoomFor(order.side(), moreLots);
+    public boolean hasRoomFor(final int order, final long moreLots) {
+        return hasRoomFor(orders.side(order), moreLots);
     }
 
     /** Whether more lots fit on a side without overflowing its total. A decrease always fits. */

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.book.BookPools;
-import io.unidatum.exchange.book.MatchListener;
+import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.engine.base.EngineLimits;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
@@ -18,9 +19,14 @@ public final class InstrumentRegistry {
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();
+    private Instrument[] bySlot = new Instrument[1];
 
     public Instrument get(final long id) {
         return id >= 0 && id < DIRECT_IDS ? direct[(int) id] : byId.get(id);
+    }
+
+    Instrument inSlot(final int slot) {
+        return bySlot[slot];
     }
 
     /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
@@ -46,8 +52,12 @@ public final class InstrumentRegistry {
         return false;
     }
 
-    public Instrument create(final InstrumentTerms terms, final MatchListener<EngineOrder> listener) {
-        final Instrument instrument = new Instrument(terms, byId.size(), listener, bookPools);
+    public Instrument create(final InstrumentTerms terms, final OrderRecords orders, final IndexedListener listener) {
+        final Instrument instrument = new Instrument(terms, byId.size(), orders, listener, bookPools);
+        if (instrument.slot == bySlot.length) {
+            bySlot = Arrays.copyOf(bySlot, 2 * bySlot.length);
+        }
+        bySlot[instrument.slot] = instrument;
         byId.put(instrument.id, instrument);
         if (instrument.id < DIRECT_IDS) {
             direct[(int) instrument.id] = instrument;

@@ -10,7 +10,11 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
  */
 public final class KeySpendingLimit {
     public final long apiKeyId;
-    final Account account;
+    final int account;
+
+    /** The number by which orders refer to this limit. It is local to this process. */
+    final int number;
+
     public final Asset asset;
 
     public long amount;
@@ -39,8 +43,13 @@ public final class KeySpendingLimit {
     private final SpendingLimitRegistry registry;
 
     KeySpendingLimit(
-            final SpendingLimitRegistry registry, final long apiKeyId, final Account account, final Asset asset) {
+            final SpendingLimitRegistry registry,
+            final int number,
+            final long apiKeyId,
+            final int account,
+            final Asset asset) {
         this.registry = registry;
+        this.number = number;
         this.apiKeyId = apiKeyId;
         this.account = account;
         this.asset = asset;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.protocol.RollingSum;
 public final class MakerProtection extends RollingSum {
     public static final int SLOTS = 16;
 
-    public final Account account;
+    public final int account;
     public final Instrument instrument;
     public final long quantity;
     public final long windowNs;
@@ -24,7 +24,7 @@ public final class MakerProtection extends RollingSum {
     public boolean isDue;
 
     public MakerProtection(
-            final Account account,
+            final int account,
             final Instrument instrument,
             final long quantity,
             final long windowNs,

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.KeyedHash;
 
 /**
@@ -11,11 +13,13 @@ final class OrderIndex {
     /** Log2 of the number of consecutive ids that share a block of buckets. */
     private static final int BLOCK_BITS = 8;
 
+    private final OrderRecords orders;
     private final KeyedHash hashing;
-    private EngineOrder[] buckets = new EngineOrder[INITIAL_CAPACITY];
+    private int[] buckets = new int[INITIAL_CAPACITY];
     private int size;
 
-    OrderIndex(final KeyedHash hashing) {
+    OrderIndex(final OrderRecords orders, final KeyedHash hashing) {
+        this.orders = orders;
         this.hashing = hashing;
     }
 
@@ -24,55 +28,53 @@ final class OrderIndex {
     }
 
     /** The open order with an id; null if there is none. */
-    EngineOrder find(final long id) {
-        EngineOrder order = likely(id);
-        while (order != null && order.id != id) {
-            order = order.nextInBucket;
+    int find(final long id) {
+        int order = likely(id);
+        while (order != NO_ORDER && orders.id(order) != id) {
+            order = orders.nextInBucket(order);
         }
         return order;
     }
 
     /** Returns the order that most likely has this id, or null, without reading any order. */
-    EngineOrder likely(final long id) {
+    int likely(final long id) {
         return buckets[bucket(id)];
     }
 
-    void add(final EngineOrder order) {
+    /** Adds an order that has not been marked as open yet. */
+    void add(final int order) {
         if (++size > buckets.length / 2) {
             grow();
         }
         link(order);
     }
 
-    void remove(final EngineOrder order) {
-        final int bucket = bucket(order.id);
-        EngineOrder before = buckets[bucket];
+    void remove(final int order) {
+        final int bucket = bucket(orders.id(order));
+        int before = buckets[bucket];
         if (before == order) {
-            buckets[bucket] = order.nextInBucket;
+            buckets[bucket] = orders.nextInBucket(order);
         } else {
-            while (before.nextInBucket != order) {
-                before = before.nextInBucket;
+            while (orders.nextInBucket(before) != order) {
+                before = orders.nextInBucket(before);
             }
-            before.nextInBucket = order.nextInBucket;
+            orders.nextInBucket(before, orders.nextInBucket(order));
         }
         size--;
     }
 
-    private void link(final EngineOrder order) {
-        final int bucket = bucket(order.id);
-        order.nextInBucket = buckets[bucket];
+    private void link(final int order) {
+        final int bucket = bucket(orders.id(order));
+        orders.nextInBucket(order, buckets[bucket]);
         buckets[bucket] = order;
     }
 
+    /** Reads the orders in the sequence of their records. Following the chains would miss the cache for each. */
     private void grow() {
-        final EngineOrder[] old = buckets;
-        buckets = new EngineOrder[2 * old.length];
-        for (final EngineOrder first : old) {
-            EngineOrder order = first;
-            while (order != null) {
-                final EngineOrder next = order.nextInBucket;
-                link(order);
-                order = next;
+        buckets = new int[2 * buckets.length];
+        for (int record = orders.firstRecord(); record < orders.endRecord(); record = orders.recordAfter(record)) {
+            if (orders.holdsOpenOrder(record)) {
+                link(record);
             }
         }
     }

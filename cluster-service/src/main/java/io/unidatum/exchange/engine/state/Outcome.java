@@ -45,13 +45,14 @@ public final class Outcome {
     }
 
     /** Copies the state of an open or filled order. */
-    public void order(final EngineOrder order, final OrderStatus status) {
+    public void order(final OrderRecords orders, final int order, final OrderStatus status) {
+        final Instrument instrument = orders.instrument(order);
         orderStatus = status.value();
-        orderId = order.id;
-        filledQuantity = order.filledQuantity();
-        leavesQuantity = order.leavesQuantity();
-        filledNotional = order.filledNotional();
-        fee = order.netFee();
+        orderId = orders.id(order);
+        leavesQuantity = instrument.quantity(orders.leaves(order));
+        filledQuantity = instrument.quantity(orders.extras.filledLots(order));
+        filledNotional = orders.extras.filledNotional(order);
+        fee = orders.extras.netFee(order);
     }
 
     /** Sets the fields of a {@link io.unidatum.exchange.protocol.QuoteSummary}. */
@@ -69,8 +70,8 @@ public final class Outcome {
     }
 
     /** Copies the state of an order whose remaining quantity has just been cancelled. */
-    public void cancelledOrder(final EngineOrder order, final CancelReason reason) {
-        order(order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
+    public void cancelledOrder(final OrderRecords orders, final int order, final CancelReason reason) {
+        order(orders, order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
         leavesQuantity = 0;
         cancelReason = reason.value();
     }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
@@ -13,10 +15,20 @@ public final class OverdueOrders {
     public int searchLimit = EngineLimits.OVERDUE_SEARCH_LIMIT;
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderExtras extras;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final AccountRegistry accounts;
     private boolean hasBacklog;
 
     OverdueOrders(final ExchangeState state) {
         this.state = state;
+        this.orders = state.orders;
+        this.extras = state.extras;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.accounts = state.accounts;
     }
 
     /** Notes whether anything is due. Call this whenever the time has advanced, before the due actions run. */
@@ -30,15 +42,15 @@ public final class OverdueOrders {
     }
 
     /** Returns the reason for which an order is overdue, or null if it is not. */
-    public CancelReason reason(final EngineOrder order) {
-        if (order.expireTime != 0 && order.expireTime <= state.time) {
+    public CancelReason reason(final int order) {
+        if (terms.expireTime(order) != 0 && terms.expireTime(order) <= state.time) {
             return CancelReason.EXPIRED;
         }
-        if (hasDueTimer(order.account) || hasDueFirmTimer(order.account)) {
+        if (hasDueTimer(orders.account(order)) || hasDueFirmTimer(orders.account(order))) {
             return CancelReason.DEAD_MAN;
         }
-        final boolean isDisconnected =
-                order.connectionId != 0 && isDue(state.connections.get(order.account, order.connectionId));
+        final boolean isDisconnected = extras.connectionId(order) != 0
+                && isDue(state.connections.get(orders.account(order), extras.connectionId(order)));
         return isDisconnected ? CancelReason.DISCONNECT : null;
     }
 
@@ -46,23 +58,23 @@ public final class OverdueOrders {
      * Returns the oldest overdue order among an order and those whose end could end it, or null if there is none. These
      * are its other leg and, for an entry, its exits.
      */
-    public EngineOrder firstAffecting(final EngineOrder order) {
-        final EngineOrder leg = firstOfPair(order.holder());
-        return leg != null || order.list == null || order.list.exit == null ? leg : firstOfPair(order.list.exit);
+    public int firstAffecting(final int order) {
+        final int leg = firstOfPair(terms.holder(order));
+        return leg != NO_ORDER || lists.openExit(order) == NO_ORDER ? leg : firstOfPair(lists.exit(order));
     }
 
     /** Whether an order must not trade until the overdue orders that affect it are gone. */
-    public boolean affect(final EngineOrder order) {
-        return mayExist() && firstAffecting(order) != null;
+    public boolean affect(final int order) {
+        return mayExist() && firstAffecting(order) != NO_ORDER;
     }
 
-    public boolean hasDueTimer(final Account account) {
-        return state.deadlines.deadManTimers.time(account) <= state.time;
+    public boolean hasDueTimer(final int account) {
+        return state.deadManTimers.deadline(account) <= state.time;
     }
 
     /** Whether the account's master has a due dead-man timer that covers the whole firm. */
-    public boolean hasDueFirmTimer(final Account account) {
-        return account.master.deadManCoversFirm && hasDueTimer(account.master);
+    public boolean hasDueFirmTimer(final int account) {
+        return state.deadManTimers.coversFirm(accounts.master(account)) && hasDueTimer(accounts.master(account));
     }
 
     /** Whether a connection, which may be null, has been lost for its whole grace period. */
@@ -70,10 +82,10 @@ public final class OverdueOrders {
         return connection != null && state.deadlines.connections.time(connection) <= state.time;
     }
 
-    private EngineOrder firstOfPair(final EngineOrder first) {
+    private int firstOfPair(final int first) {
         if (reason(first) != null) {
             return first;
         }
-        return first.linked != null && reason(first.linked) != null ? first.linked : null;
+        return terms.linked(first) != NO_ORDER && reason(terms.linked(first)) != null ? terms.linked(first) : NO_ORDER;
     }
 }

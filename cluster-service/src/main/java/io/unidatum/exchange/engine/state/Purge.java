@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.IdHeap;
 
 /**
@@ -38,21 +40,21 @@ public final class Purge {
     }
 
     /** Returns the open order with the lowest id on the covered sides, or null if none is left. */
-    public EngineOrder firstCovered(final OpenOrders openOrders) {
-        final EngineOrder buy = firstOpen(buys, openOrders);
-        final EngineOrder sell = firstOpen(sells, openOrders);
-        return buy == null || sell != null && sell.id < buy.id ? sell : buy;
+    public int firstCovered(final OrderRecords orders, final OpenOrders openOrders) {
+        final int buy = firstOpen(buys, openOrders);
+        final int sell = firstOpen(sells, openOrders);
+        return buy == NO_ORDER || sell != NO_ORDER && orders.id(sell) < orders.id(buy) ? sell : buy;
     }
 
     /** Closed orders must not count towards a slice, because a node that has loaded a snapshot lacks their ids. */
-    private static EngineOrder firstOpen(final IdHeap ids, final OpenOrders openOrders) {
+    private static int firstOpen(final IdHeap ids, final OpenOrders openOrders) {
         while (ids != null && !ids.isEmpty()) {
-            final EngineOrder order = openOrders.get(ids.first());
-            if (order != null) {
+            final int order = openOrders.get(ids.first());
+            if (order != NO_ORDER) {
                 return order;
             }
             ids.removeFirst();
         }
-        return null;
+        return NO_ORDER;
     }
 }

@@ -9,39 +9,38 @@ public final class Quotes {
 
     private static final int INITIAL_CAPACITY = 4;
 
-    private EngineOrder[] orders = new EngineOrder[INITIAL_CAPACITY];
+    private int[] members = new int[INITIAL_CAPACITY];
     private int size;
 
     public int size() {
         return size;
     }
 
-    public EngineOrder get(final int index) {
-        return orders[index];
+    public int get(final int index) {
+        return members[index];
     }
 
-    void add(final EngineOrder order) {
-        if (size == orders.length) {
-            orders = Arrays.copyOf(orders, 2 * size);
+    void add(final int order, final OrderRecords orders) {
+        if (size == members.length) {
+            members = Arrays.copyOf(members, 2 * size);
         }
         int index = size++;
-        while (index > 0 && orders[index - 1].id > order.id) {
-            orders[index] = orders[index - 1];
+        while (index > 0 && orders.id(members[index - 1]) > orders.id(order)) {
+            members[index] = members[index - 1];
             index--;
         }
-        orders[index] = order;
+        members[index] = order;
     }
 
-    void remove(final EngineOrder order) {
+    void remove(final int order) {
         int index = 0;
-        while (orders[index] != order) {
+        while (members[index] != order) {
             index++;
         }
         size--;
         while (index < size) {
-            orders[index] = orders[index + 1];
+            members[index] = members[index + 1];
             index++;
         }
-        orders[size] = null;
     }
 }

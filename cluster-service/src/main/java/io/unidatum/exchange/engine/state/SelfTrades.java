@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.book.Prevention;
+import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 
 /** Converts self-trade prevention modes between the order book's enum and the protocol's. */
@@ -50,5 +51,10 @@ public final class SelfTrades {
      */
     public static Prevention ofStopLoss(final SelfTradePrevention value) {
         return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
+    }
+
+    /** Returns the mode of a new order, given its command's {@linkplain #isKnown known} code and its flags. */
+    public static Prevention ofCommand(final short code, final int flags) {
+        return (flags & OrderFlag.PERSISTENT) != 0 ? ofStopLoss(chosen(code)) : prevention(chosen(code));
     }
 }

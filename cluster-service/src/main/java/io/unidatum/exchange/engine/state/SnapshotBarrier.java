@@ -1,5 +1,8 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 /**
  * The write barrier of a snapshot in progress; see {@code SnapshotCapture}. Code must preserve an item before it
  * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
@@ -9,9 +12,9 @@ package io.unidatum.exchange.engine.state;
 public final class SnapshotBarrier {
     /** A snapshot in progress. Each method copies an item, unless the snapshot already has it. */
     public interface Capture {
-        void preserve(Account account);
+        void preserveAccount(int account);
 
-        void preserve(EngineOrder order);
+        void preserveOrder(int order);
 
         void preserve(Sender sender);
 
@@ -33,18 +36,18 @@ public final class SnapshotBarrier {
     /** Counts the snapshots begun. Not part of the replicated state. */
     public int number;
 
-    /** Preserves an account, which may be null, and its master. Returns the account. */
-    public Account preserve(final Account account) {
-        if (capture != null && account != null) {
-            capture.preserve(account);
+    /** Preserves an account, which may be NO_ACCOUNT, and its master. Returns the account. */
+    public int preserveAccount(final int account) {
+        if (capture != null && account != NO_ACCOUNT) {
+            capture.preserveAccount(account);
         }
         return account;
     }
 
-    /** Preserves an order, which may be null, its account and the orders tied to it. Returns the order. */
-    public EngineOrder preserve(final EngineOrder order) {
-        if (capture != null && order != null) {
-            capture.preserve(order);
+    /** Preserves an order, which may be NO_ORDER, its account and the orders tied to it. Returns the order. */
+    public int preserveOrder(final int order) {
+        if (capture != null && order != NO_ORDER) {
+            capture.preserveOrder(order);
         }
         return order;
     }
@@ -68,12 +71,12 @@ public final class SnapshotBarrier {
      * expired order is preserved when it is cancelled.
      */
     public void preserveTimed(final Timed item) {
-        if (item instanceof Account account) {
-            preserve(account);
+        if (item instanceof DeadManTimer timer) {
+            preserveAccount(timer.account);
         } else if (item instanceof WatchedConnection connection) {
-            preserve(connection.account);
+            preserveAccount(connection.account);
         } else if (item instanceof FirmVolume volume) {
-            preserve(volume.master);
+            preserveAccount(volume.master);
         }
     }
 

@@ -1,10 +1,14 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.ArrayUtil;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the spending limits of all API keys, and tracks those modified by the current command. */
@@ -21,21 +25,35 @@ public final class SpendingLimitRegistry {
 
     private final Long2ObjectHashMap<KeySpendingLimit[]> byKey = new Long2ObjectHashMap<>();
     private final List<KeySpendingLimit> touched = new ArrayList<>();
+    /** The limits by the numbers that orders store. Number 0 stands for none, and those of lifted limits are reused. */
+    private final List<KeySpendingLimit> byNumber = new ArrayList<>();
+
+    private final IntArrayList freeNumbers = new IntArrayList();
+    private final AccountRecords accounts;
+    private final OrderExtras extras;
     private final AccountOrderLists accountOrders;
     final SnapshotBarrier barrier;
 
     /** A zero limit for assets in which a limited key has no limit. Nothing is ever charged to it. */
-    private final KeySpendingLimit empty = new KeySpendingLimit(this, 0, null, null);
+    private final KeySpendingLimit empty = new KeySpendingLimit(this, 1, 0, NO_ACCOUNT, null);
 
     private int size;
 
-    SpendingLimitRegistry(final SnapshotBarrier barrier, final AccountOrderLists accountOrders) {
+    SpendingLimitRegistry(
+            final SnapshotBarrier barrier,
+            final AccountRecords accounts,
+            final OrderExtras extras,
+            final AccountOrderLists accountOrders) {
+        this.accounts = accounts;
+        this.extras = extras;
         this.accountOrders = accountOrders;
         this.barrier = barrier;
+        byNumber.add(null);
+        byNumber.add(empty);
     }
 
     /** Returns the limit that a key's spending of an asset is charged to, or null if the key is unlimited. */
-    public KeySpendingLimit of(final Account account, final long apiKeyId, final Asset asset) {
+    public KeySpendingLimit of(final int account, final long apiKeyId, final Asset asset) {
         if (!isLimited(account, apiKeyId)) {
             return null;
         }
@@ -44,8 +62,10 @@ public final class SpendingLimitRegistry {
     }
 
     /** Whether a key of this account has any spending limit. */
-    public boolean isLimited(final Account account, final long apiKeyId) {
-        return account.spendingLimitCount != 0 && ofKey(apiKeyId).length != 0 && ofKey(apiKeyId)[0].account == account;
+    public boolean isLimited(final int account, final long apiKeyId) {
+        return accounts.hasSpendingLimits(account)
+                && ofKey(apiKeyId).length != 0
+                && ofKey(apiKeyId)[0].account == account;
     }
 
     /** Returns the key's limit for an asset, or null if it has none. */
@@ -62,37 +82,48 @@ public final class SpendingLimitRegistry {
         return ofKey(apiKeyId).length;
     }
 
+    KeySpendingLimit withNumber(final int number) {
+        return byNumber.get(number);
+    }
+
     public int size() {
         return size;
     }
 
-    public KeySpendingLimit create(final Account account, final long apiKeyId, final Asset asset) {
+    public KeySpendingLimit create(final int account, final long apiKeyId, final Asset asset) {
         final KeySpendingLimit[] before = ofKey(apiKeyId);
-        final KeySpendingLimit limit = new KeySpendingLimit(this, apiKeyId, account, asset);
+        if (freeNumbers.isEmpty()) {
+            freeNumbers.pushInt(byNumber.size());
+            byNumber.add(null);
+        }
+        final KeySpendingLimit limit = new KeySpendingLimit(this, freeNumbers.popInt(), apiKeyId, account, asset);
+        byNumber.set(limit.number, limit);
         limit.snapshotNumber = barrier.number;
         byKey.put(apiKeyId, ArrayUtil.add(before, limit));
-        account.spendingLimitCount++;
+        accounts.countSpendingLimits(account, 1);
         size++;
         return limit;
     }
 
     /** Removes all of a key's limits and detaches its open orders from them. */
-    public void lift(final Account account, final long apiKeyId) {
+    public void lift(final int account, final long apiKeyId) {
         final KeySpendingLimit[] own = byKey.remove(apiKeyId);
         if (own == null) {
             return;
         }
-        for (final KeySpendingLimit limit : own) {
-            barrier.preserve(limit);
-        }
-        account.spendingLimitCount -= own.length;
-        size -= own.length;
-        for (EngineOrder order = accountOrders.first(account); order != null; order = accountOrders.next(order)) {
-            if (order.spendingLimit != null && order.spendingLimit.apiKeyId == apiKeyId) {
-                barrier.preserve(order);
-                order.spendingLimit = null;
+        for (int order = accountOrders.first(account); order != NO_ORDER; order = accountOrders.next(order)) {
+            final KeySpendingLimit charged = withNumber(extras.spendingLimitNumber(order));
+            if (charged != null && charged.apiKeyId == apiKeyId) {
+                extras.spendingLimitNumber(barrier.preserveOrder(order), 0);
             }
         }
+        for (final KeySpendingLimit limit : own) {
+            barrier.preserve(limit);
+            byNumber.set(limit.number, null);
+            freeNumbers.pushInt(limit.number);
+        }
+        accounts.countSpendingLimits(account, -own.length);
+        size -= own.length;
     }
 
     void touch(final KeySpendingLimit limit) {

@@ -9,11 +9,11 @@ public final class TestedTerms {
     public long exitHold;
 
     /** Copies the terms of a validated order and the hold that its exits would need. */
-    public void set(final EngineOrder order, final long holdOfExits) {
-        price = order.protocolPrice();
-        quantity = order.quantity();
-        stopPrice = order.instrument.price(order.stopTicks);
-        hold = order.hold;
+    public void set(final OrderRecords orders, final int order, final long holdOfExits) {
+        price = orders.protocolPrice(order);
+        quantity = orders.quantity(order);
+        stopPrice = orders.instrument(order).price(orders.terms.stopTicks(order));
+        hold = orders.hold(order);
         exitHold = holdOfExits;
     }
 }

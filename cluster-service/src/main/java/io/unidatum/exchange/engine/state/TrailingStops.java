@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+
 import io.unidatum.exchange.engine.base.Money;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongCounterMap;
@@ -17,16 +19,20 @@ public final class TrailingStops {
 
     private static final int INITIAL_CAPACITY = 16;
 
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
     private final boolean sells;
     private final TriggerHeap heap;
-    private EngineOrder[] orders = new EngineOrder[0];
+    private int[] members = new int[0];
     private int size;
     /** Null until the first order arrives, because most instruments never have one. */
     private Long2LongCounterMap countByFirm;
     /** A conservative bound on the orders' peaks. A price that is no better than this moves no trigger. */
     private long worstPeak;
 
-    TrailingStops(final boolean sells, final TriggerHeap heap) {
+    TrailingStops(final OrderRecords orders, final boolean sells, final TriggerHeap heap) {
+        this.orders = orders;
+        this.terms = orders.terms;
         this.sells = sells;
         this.heap = heap;
         forgetWorst();
@@ -36,33 +42,34 @@ public final class TrailingStops {
         return size;
     }
 
-    /** Counts the trailing stops of the account's whole firm. */
-    int countOf(final Account account) {
-        return countByFirm == null ? 0 : (int) countByFirm.get(account.master.id);
+    /** Counts the trailing stops of the firm that has this master account. */
+    int countOf(final int master) {
+        return countByFirm == null ? 0 : (int) countByFirm.get(master);
     }
 
-    void add(final EngineOrder order) {
-        if (size == orders.length) {
-            orders = Arrays.copyOf(orders, Math.max(INITIAL_CAPACITY, size * 2));
+    void add(final int order) {
+        if (size == members.length) {
+            members = Arrays.copyOf(members, Math.max(INITIAL_CAPACITY, size * 2));
         }
         if (countByFirm == null) {
             countByFirm = new Long2LongCounterMap(0);
         }
-        countByFirm.incrementAndGet(order.account.master.id);
-        order.trailingIndex = size;
-        orders[size++] = order;
-        worstPeak = sells ? Math.min(worstPeak, order.trailingPeak) : Math.max(worstPeak, order.trailingPeak);
+        countByFirm.incrementAndGet(orders.owner(order));
+        terms.trailingIndex(order, size);
+        members[size++] = order;
+        worstPeak =
+                sells ? Math.min(worstPeak, terms.trailingPeak(order)) : Math.max(worstPeak, terms.trailingPeak(order));
     }
 
-    void remove(final EngineOrder order) {
-        countByFirm.decrementAndGet(order.account.master.id);
-        final EngineOrder last = orders[--size];
-        orders[size] = null;
+    void remove(final int order) {
+        countByFirm.decrementAndGet(orders.owner(order));
+        final int last = members[--size];
+
         if (last != order) {
-            orders[order.trailingIndex] = last;
-            last.trailingIndex = order.trailingIndex;
+            members[terms.trailingIndex(order)] = last;
+            terms.trailingIndex(last, terms.trailingIndex(order));
         }
-        order.trailingIndex = EngineOrder.NOT_TIMED;
+        terms.trailingIndex(order, NO_INDEX);
         if (size == 0) {
             forgetWorst();
         }
@@ -75,17 +82,19 @@ public final class TrailingStops {
         }
         forgetWorst();
         for (int i = 0; i < size; i++) {
-            final EngineOrder order = orders[i];
-            if (isBetter(ticks, order.trailingPeak)) {
-                barrier.preserve(order);
-                order.trailingPeak = ticks;
-                final long trigger = trigger(order, ticks);
-                if (trigger != order.stopTicks) {
-                    order.stopTicks = trigger;
-                    heap.move(order);
+            final int order = members[i];
+            if (isBetter(ticks, terms.trailingPeak(order))) {
+                barrier.preserveOrder(order);
+                terms.trailingPeak(order, ticks);
+                final long trigger = trigger(orders, order, ticks);
+                if (trigger != terms.stopTicks(order)) {
+                    terms.stopTicks(order, trigger);
+                    heap.add(order);
                 }
             }
-            worstPeak = sells ? Math.min(worstPeak, order.trailingPeak) : Math.max(worstPeak, order.trailingPeak);
+            worstPeak = sells
+                    ? Math.min(worstPeak, terms.trailingPeak(order))
+                    : Math.max(worstPeak, terms.trailingPeak(order));
         }
     }
 
@@ -95,11 +104,14 @@ public final class TrailingStops {
      * @return the trigger in ticks; below 1 if a sell's is not positive; {@link Money#OVERFLOW} if a buy's exceeds 63
      *     bits.
      */
-    public static long trigger(final EngineOrder order, final long peakTicks) {
-        final long tick = order.instrument.tickSize;
+    public static long trigger(final OrderRecords orders, final int order, final long peakTicks) {
+        final SpecialTerms terms = orders.terms;
+        final long tick = orders.instrument(order).tickSize;
         final long peak = peakTicks * tick;
-        final long distance = order.trailingRate == 0 ? order.trailingOffset : Money.share(peak, order.trailingRate);
-        if (order.isBuy()) {
+        final long distance = terms.trailingRate(order) == 0
+                ? terms.trailingOffset(order)
+                : Money.share(peak, terms.trailingRate(order));
+        if (orders.isBuy(order)) {
             final long trigger = Money.add(peak, distance);
             return trigger == Money.OVERFLOW ? Money.OVERFLOW : trigger / tick;
         }

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.engine.state;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.book.MatchingBook;
+import io.unidatum.exchange.book.IndexedBook;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -21,31 +23,44 @@ import org.agrona.collections.LongArrayList;
  * orders (sell stops and buy take-profits) trigger when it is at or below.
  */
 public final class TriggerBook {
-    private final TriggerHeap rising = new TriggerHeap(true);
-    private final TriggerHeap falling = new TriggerHeap(false);
-    private final TrailingStops trailingSells = new TrailingStops(true, falling);
-    private final TrailingStops trailingBuys = new TrailingStops(false, rising);
-    private final TriggerHeap standbySells = new TriggerHeap(true);
-    private final TriggerHeap standbyBuys = new TriggerHeap(false);
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final TriggerHeap rising;
+    private final TriggerHeap falling;
+    private final TrailingStops trailingSells;
+    private final TrailingStops trailingBuys;
+    private final TriggerHeap standbySells;
+    private final TriggerHeap standbyBuys;
     /** The total size of the standby heaps, cached because it is read whenever an order rests. */
     private int standbyCount;
 
-    private EngineOrder firstElected;
-    private EngineOrder lastElected;
+    private int firstElected;
+    private int lastElected;
     /** No order from the head of the queue to this one can join an auction. A search hint, which may be null. */
-    private EngineOrder lastExcluded;
+    private int lastExcluded;
 
-    private long buyLotsToRest;
-    private long sellLotsToRest;
+    /** The quantity that could come to rest, by the ordinal of its side. */
+    private final long[] lotsToRest = new long[BookSide.values().length];
+
+    TriggerBook(final OrderRecords orders) {
+        this.orders = orders;
+        this.terms = orders.terms;
+        rising = new TriggerHeap(orders, true);
+        falling = new TriggerHeap(orders, false);
+        trailingSells = new TrailingStops(orders, true, falling);
+        trailingBuys = new TrailingStops(orders, false, rising);
+        standbySells = new TriggerHeap(orders, true);
+        standbyBuys = new TriggerHeap(orders, false);
+    }
 
     /** Whether an order waits for rising prices. */
-    static boolean isRising(final EngineOrder order) {
-        return OrderTypes.waitsForRise(order.type(), order.isBuy());
+    boolean isRising(final int order) {
+        return OrderTypes.waitsForRise(orders.type(order), orders.isBuy(order));
     }
 
     /** Whether a last price, in ticks, triggers an order. */
-    public static boolean isReached(final EngineOrder order, final long ticks) {
-        return isRising(order) ? order.stopTicks <= ticks : order.stopTicks >= ticks;
+    public boolean isReached(final int order, final long ticks) {
+        return isRising(order) ? terms.stopTicks(order) <= ticks : terms.stopTicks(order) >= ticks;
     }
 
     public boolean isWaiting() {
@@ -53,7 +68,7 @@ public final class TriggerBook {
     }
 
     public boolean hasElected() {
-        return firstElected != null;
+        return firstElected != NO_ORDER;
     }
 
     public boolean hasStandby() {
@@ -62,102 +77,97 @@ public final class TriggerBook {
 
     /** Whether the queue begins with an order that the price collar has stopped. */
     public boolean isInterrupted() {
-        return firstElected != null && firstElected.has(OrderFlag.INTERRUPTED);
+        return firstElected != NO_ORDER && orders.has(firstElected, OrderFlag.INTERRUPTED);
     }
 
-    public boolean mayTrailAnother(final Account account) {
+    public boolean mayTrailAnother(final int master) {
         return trailingSells.size() + trailingBuys.size() < TrailingStops.MAX_PER_INSTRUMENT
-                && trailingSells.countOf(account) + trailingBuys.countOf(account) < TrailingStops.MAX_PER_ACCOUNT;
-    }
-
-    /** Prefetches the fields that every order of the instrument reads; see {@code Lookahead}. */
-    public long touch() {
-        return buyLotsToRest;
+                && trailingSells.countOf(master) + trailingBuys.countOf(master) < TrailingStops.MAX_PER_ACCOUNT;
     }
 
     /** The maximum number of lots that these orders could add to one side of the order book. */
     long lotsToRest(final BookSide side) {
-        return side == BookSide.BUY ? buyLotsToRest : sellLotsToRest;
+        return lotsToRest[side.ordinal()];
     }
 
     /** Adds an order that waits for its trigger. */
-    public void add(final EngineOrder order) {
-        order.waitingPlace = OrderPlace.WAITING;
+    public void add(final int order) {
+        terms.waitingPlace(order, OrderPlace.WAITING);
         heap(order).add(order);
-        if (order.type() == OrderType.TRAILING_STOP) {
+        if (orders.type(order) == OrderType.TRAILING_STOP) {
             trailing(order).add(order);
         }
-        count(order, order.leaves());
+        count(order, orders.leaves(order));
     }
 
     /** Adds an exit that waits for its entry. It is only counted, not stored in a heap or queue. */
-    public void addPending(final EngineOrder order) {
-        order.waitingPlace = OrderPlace.PENDING;
-        count(order, order.leaves());
+    public void addPending(final int order) {
+        terms.waitingPlace(order, OrderPlace.PENDING);
+        count(order, orders.leaves(order));
     }
 
     /** Lets a triggered stop-loss wait for liquidity. */
-    public void addStandby(final EngineOrder order) {
-        order.waitingPlace = OrderPlace.STANDBY;
+    public void addStandby(final int order) {
+        terms.waitingPlace(order, OrderPlace.STANDBY);
         standbyHeap(order).add(order);
         standbyCount++;
-        count(order, order.leaves());
+        count(order, orders.leaves(order));
     }
 
     /** Puts an order back at the head of the queue after the price collar has stopped it. */
-    public void addInterrupted(final EngineOrder order) {
-        lastExcluded = null;
-        order.flags |= OrderFlag.INTERRUPTED;
-        order.waitingPlace = OrderPlace.TRIGGERED;
-        order.priority = firstElected == null ? 0 : firstElected.priority - 1;
-        order.nextTriggered = firstElected;
-        if (firstElected == null) {
+    public void addInterrupted(final int order) {
+        lastExcluded = NO_ORDER;
+        orders.addFlags(order, OrderFlag.INTERRUPTED);
+        terms.waitingPlace(order, OrderPlace.TRIGGERED);
+        orders.priority(order, firstElected == NO_ORDER ? 0 : orders.priority(firstElected) - 1);
+        terms.nextTriggered(order, firstElected);
+        if (firstElected == NO_ORDER) {
             lastElected = order;
         } else {
-            firstElected.previousTriggered = order;
+            terms.previousTriggered(firstElected, order);
         }
         firstElected = order;
-        count(order, order.leaves());
+        count(order, orders.leaves(order));
     }
 
     /** Changes an order's open quantity in place. */
-    public void resize(final EngineOrder order, final long lots) {
-        count(order, lots - order.leaves());
-        order.reopen(order.price(), lots);
+    public void resize(final int order, final long lots) {
+        count(order, lots - orders.leaves(order));
+        orders.reopen(order, orders.price(order), lots);
     }
 
     /** Removes a waiting, pending, elected or standby order. */
-    public void remove(final EngineOrder order) {
-        if (order.waitingPlace == OrderPlace.WAITING) {
+    public void remove(final int order) {
+        if (terms.waitingPlace(order) == OrderPlace.WAITING) {
             stopWaiting(order);
-        } else if (order.waitingPlace == OrderPlace.TRIGGERED) {
+        } else if (terms.waitingPlace(order) == OrderPlace.TRIGGERED) {
             unlink(order);
-        } else if (order.waitingPlace == OrderPlace.STANDBY) {
+        } else if (terms.waitingPlace(order) == OrderPlace.STANDBY) {
             standbyHeap(order).remove(order);
             standbyCount--;
         }
-        order.waitingPlace = null;
-        count(order, -order.leaves());
+        terms.waitingPlace(order, null);
+        count(order, -orders.leaves(order));
     }
 
     /** Moves a waiting order to the end of the execution queue. */
-    public void elect(final EngineOrder order) {
+    public void elect(final int order) {
         stopWaiting(order);
         enqueue(order);
     }
 
     /** Elects the orders triggered by an execution's price range, then updates the trailing stops. */
     public void elect(final long lowest, final long highest, final SnapshotBarrier barrier) {
-        EngineOrder order = rising.take(highest);
-        while (order != null) {
-            barrier.preserve(order);
+        int order = rising.take(highest);
+        while (order != NO_ORDER) {
+            barrier.preserveOrder(order);
             stopTrailing(order);
             enqueue(order);
             order = rising.take(highest);
         }
         order = falling.take(lowest);
-        while (order != null) {
-            barrier.preserve(order);
+        while (order != NO_ORDER) {
+            barrier.preserveOrder(order);
             stopTrailing(order);
             enqueue(order);
             order = falling.take(lowest);
@@ -167,36 +177,36 @@ public final class TriggerBook {
     }
 
     /** Appends an elected or restored order to the queue. */
-    void enqueue(final EngineOrder order) {
-        order.waitingPlace = OrderPlace.TRIGGERED;
-        order.priority = lastElected == null ? 0 : lastElected.priority + 1;
-        order.previousTriggered = lastElected;
-        if (lastElected == null) {
+    void enqueue(final int order) {
+        terms.waitingPlace(order, OrderPlace.TRIGGERED);
+        orders.priority(order, lastElected == NO_ORDER ? 0 : orders.priority(lastElected) + 1);
+        terms.previousTriggered(order, lastElected);
+        if (lastElected == NO_ORDER) {
             firstElected = order;
         } else {
-            lastElected.nextTriggered = order;
+            terms.nextTriggered(lastElected, order);
         }
         lastElected = order;
     }
 
     /** Queues an order that was not waiting in a heap: a restored order, or an exit without a trigger. */
-    public void addElected(final EngineOrder order) {
+    public void addElected(final int order) {
         enqueue(order);
-        count(order, order.leaves());
+        count(order, orders.leaves(order));
     }
 
     /** Returns the head of the queue, or null if it is empty. */
-    public EngineOrder firstElected() {
+    public int firstElected() {
         return firstElected;
     }
 
     /** Returns the next order to execute: a standby order that can now trade, else the head of the queue, or null. */
-    public EngineOrder next(final MatchingBook<EngineOrder> book) {
-        EngineOrder order = served(standbySells, book.best(BookSide.BUY));
-        if (order == null) {
+    public int next(final IndexedBook book) {
+        int order = served(standbySells, book.best(BookSide.BUY));
+        if (order == NO_ORDER) {
             order = served(standbyBuys, book.best(BookSide.SELL));
         }
-        return order == null ? firstElected : order;
+        return order == NO_ORDER ? firstElected : order;
     }
 
     /**
@@ -204,8 +214,8 @@ public final class TriggerBook {
      * auction cannot guarantee a complete fill. Plain market orders may not either, because there is no best price from
      * which to compute their protection price.
      */
-    public static boolean suitsAuctions(final EngineOrder order) {
-        return order.mayRest || order.isConditional() && order.timeInForce() != TimeInForce.FOK;
+    public boolean suitsAuctions(final int order) {
+        return orders.mayRest(order) || orders.isConditional(order) && orders.timeInForce(order) != TimeInForce.FOK;
     }
 
     /**
@@ -215,115 +225,105 @@ public final class TriggerBook {
     public void collectTriggered(final LongArrayList ids) {
         collect(standbySells, ids);
         collect(standbyBuys, ids);
-        EngineOrder order = lastExcluded == null ? firstElected : lastExcluded.nextTriggered;
-        for (; order != null && !suitsAuctions(order); order = order.nextTriggered) {
+        int order = lastExcluded == NO_ORDER ? firstElected : terms.nextTriggered(lastExcluded);
+        for (; order != NO_ORDER && !suitsAuctions(order); order = terms.nextTriggered(order)) {
             lastExcluded = order;
         }
-        for (; order != null; order = order.nextTriggered) {
-            ids.addLong(order.id);
+        for (; order != NO_ORDER; order = terms.nextTriggered(order)) {
+            ids.addLong(orders.id(order));
         }
-    }
-
-    /** Returns the next order in the queue, or null after the last. */
-    public static EngineOrder behind(final EngineOrder order) {
-        return order.nextTriggered;
     }
 
     /** Returns a new list of the waiting orders, sorted by id. */
-    public List<EngineOrder> waiting() {
+    public List<Integer> waiting() {
         return byId(rising, falling);
     }
 
     /** Returns a new list of the standby orders, sorted by id. */
-    public List<EngineOrder> standby() {
+    public List<Integer> standby() {
         return byId(standbySells, standbyBuys);
     }
 
-    private static List<EngineOrder> byId(final TriggerHeap... heaps) {
-        final List<EngineOrder> orders = new ArrayList<>();
+    private List<Integer> byId(final TriggerHeap... heaps) {
+        final List<Integer> sorted = new ArrayList<>();
         for (final TriggerHeap heap : heaps) {
             for (int i = 0; i < heap.size(); i++) {
-                orders.add(heap.get(i));
+                sorted.add(heap.get(i));
             }
         }
-        orders.sort(Comparator.comparingLong(order -> order.id));
-        return orders;
+        sorted.sort(Comparator.comparingLong(orders::id));
+        return sorted;
     }
 
     /**
      * Appends the ids of a heap's orders in priority order. The heap is drained and refilled rather than iterated,
      * because its internal layout differs on a node that has loaded a snapshot.
      */
-    private static void collect(final TriggerHeap heap, final LongArrayList ids) {
-        EngineOrder taken = null;
+    private void collect(final TriggerHeap heap, final LongArrayList ids) {
+        int taken = NO_ORDER;
         while (heap.size() != 0) {
-            final EngineOrder order = heap.get(0);
+            final int order = heap.get(0);
             heap.remove(order);
-            ids.addLong(order.id);
-            order.nextTriggered = taken;
+            ids.addLong(orders.id(order));
+            terms.nextTriggered(order, taken);
             taken = order;
         }
-        while (taken != null) {
-            final EngineOrder order = taken;
-            taken = order.nextTriggered;
-            order.nextTriggered = null;
+        while (taken != NO_ORDER) {
+            final int order = taken;
+            taken = terms.nextTriggered(order);
+            terms.nextTriggered(order, NO_ORDER);
             heap.add(order);
         }
     }
 
-    private static EngineOrder served(final TriggerHeap standby, final PriceLevel bestOpposite) {
-        return bestOpposite == null ? null : standby.peek(bestOpposite.price());
+    private int served(final TriggerHeap standby, final PriceLevel bestOpposite) {
+        return bestOpposite == null ? NO_ORDER : standby.peek(bestOpposite.price());
     }
 
-    private TriggerHeap standbyHeap(final EngineOrder order) {
-        return order.isBuy() ? standbyBuys : standbySells;
+    private TriggerHeap standbyHeap(final int order) {
+        return orders.isBuy(order) ? standbyBuys : standbySells;
     }
 
-    private void stopWaiting(final EngineOrder order) {
+    private void stopWaiting(final int order) {
         heap(order).remove(order);
         stopTrailing(order);
     }
 
-    private void stopTrailing(final EngineOrder order) {
-        if (order.type() == OrderType.TRAILING_STOP) {
+    private void stopTrailing(final int order) {
+        if (orders.type(order) == OrderType.TRAILING_STOP) {
             trailing(order).remove(order);
         }
     }
 
-    private void unlink(final EngineOrder order) {
+    private void unlink(final int order) {
         if (order == lastExcluded) {
-            lastExcluded = order.previousTriggered;
+            lastExcluded = terms.previousTriggered(order);
         }
-        if (order.previousTriggered == null) {
-            firstElected = order.nextTriggered;
+        if (terms.previousTriggered(order) == NO_ORDER) {
+            firstElected = terms.nextTriggered(order);
         } else {
-            order.previousTriggered.nextTriggered = order.nextTriggered;
+            terms.nextTriggered(terms.previousTriggered(order), terms.nextTriggered(order));
         }
-        if (order.nextTriggered == null) {
-            lastElected = order.previousTriggered;
+        if (terms.nextTriggered(order) == NO_ORDER) {
+            lastElected = terms.previousTriggered(order);
         } else {
-            order.nextTriggered.previousTriggered = order.previousTriggered;
+            terms.previousTriggered(terms.nextTriggered(order), terms.previousTriggered(order));
         }
-        order.previousTriggered = null;
-        order.nextTriggered = null;
+        terms.previousTriggered(order, NO_ORDER);
+        terms.nextTriggered(order, NO_ORDER);
     }
 
-    private void count(final EngineOrder order, final long lots) {
-        if (!order.mayRest) {
-            return;
-        }
-        if (order.isBuy()) {
-            buyLotsToRest += lots;
-        } else {
-            sellLotsToRest += lots;
+    private void count(final int order, final long lots) {
+        if (orders.mayRest(order)) {
+            lotsToRest[orders.sideOrdinal(order)] += lots;
         }
     }
 
-    private TriggerHeap heap(final EngineOrder order) {
+    private TriggerHeap heap(final int order) {
         return isRising(order) ? rising : falling;
     }
 
-    private TrailingStops trailing(final EngineOrder order) {
-        return order.isBuy() ? trailingBuys : trailingSells;
+    private TrailingStops trailing(final int order) {
+        return orders.isBuy(order) ? trailingBuys : trailingSells;
     }
 }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 /** A logical connection that is subject to cancel-on-disconnect. */
 public final class WatchedConnection implements Timed {
-    public final Account account;
+    public final int account;
     /** The connection id, treated as unsigned. */
     public final long id;
     /** The client session that currently owns the connection. */
@@ -20,9 +20,11 @@ public final class WatchedConnection implements Timed {
     /** No order with a lower id belongs to it. A search hint that is not replicated state, and 0 after a snapshot. */
     public long lowestOrderId;
 
+    private final long accountId;
     private int heapIndex = NOT_TIMED;
 
-    WatchedConnection(final Account account, final long id) {
+    WatchedConnection(final int account, final long accountId, final long id) {
+        this.accountId = accountId;
         this.account = account;
         this.id = id;
     }
@@ -33,7 +35,7 @@ public final class WatchedConnection implements Timed {
 
     @Override
     public long timedId() {
-        return account.id;
+        return accountId;
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.unidatum.exchange.engine.base.FixedText;
  *
  * @param time the cluster time of the request, in ns.
  */
-public record Withdrawal(long id, Account account, Asset asset, long amount, long fee, long time, FixedText address) {
+public record Withdrawal(long id, int account, Asset asset, long amount, long fee, long time, FixedText address) {
     /** Returns the amount plus the fee. The sum cannot overflow, because the account's balance covered it. */
     public long hold() {
         return amount + fee;

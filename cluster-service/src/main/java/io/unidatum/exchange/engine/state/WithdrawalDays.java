@@ -22,10 +22,12 @@ public final class WithdrawalDays {
     private static final long DAY_NS = 86_400_000_000_000L;
 
     private final SnapshotBarrier barrier;
+    private final AccountRecords accounts;
     private NavigableMap<Key, Long> amounts = new TreeMap<>();
     private long day;
 
-    WithdrawalDays(final SnapshotBarrier barrier) {
+    WithdrawalDays(final SnapshotBarrier barrier, final AccountRecords accounts) {
+        this.accounts = accounts;
         this.barrier = barrier;
     }
 
@@ -35,9 +37,9 @@ public final class WithdrawalDays {
     }
 
     /** Returns the amount that an account has requested so far in the current day. */
-    public long amount(final Account account, final Asset asset, final long now) {
+    public long amount(final int account, final Asset asset, final long now) {
         goTo(now);
-        return amounts.getOrDefault(new Key(account.id, asset.id), 0L);
+        return amounts.getOrDefault(new Key(accounts.id(account), asset.id), 0L);
     }
 
     /** Sets an account's total for the current day. */

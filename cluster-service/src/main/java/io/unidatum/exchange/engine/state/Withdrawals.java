@@ -14,12 +14,14 @@ public final class Withdrawals {
     private final Map<Integer, WithdrawalRules> rules = new TreeMap<>();
     private final Long2ObjectHashMap<Withdrawal> open = new Long2ObjectHashMap<>();
     private final SnapshotBarrier barrier;
+    private final AccountDetails details;
 
     public long nextId = 1;
 
-    Withdrawals(final SnapshotBarrier barrier) {
+    Withdrawals(final SnapshotBarrier barrier, final AccountRecords accounts) {
+        this.details = accounts.details;
         this.barrier = barrier;
-        days = new WithdrawalDays(barrier);
+        days = new WithdrawalDays(barrier, accounts);
     }
 
     /** Returns an asset's rules, or {@link WithdrawalRules#NONE} if none have been set. */
@@ -48,14 +50,14 @@ public final class Withdrawals {
     /** Adds an open withdrawal. The caller places its hold. */
     public void add(final Withdrawal withdrawal) {
         open.put(withdrawal.id(), withdrawal);
-        withdrawal.account().openWithdrawals++;
+        details.countWithdrawals(withdrawal.account(), 1);
     }
 
     /** Removes a withdrawal that has completed or failed. */
     public void remove(final Withdrawal withdrawal) {
-        barrier.preserve(withdrawal.account());
+        barrier.preserveAccount(withdrawal.account());
         open.remove(withdrawal.id());
-        withdrawal.account().openWithdrawals--;
+        details.countWithdrawals(withdrawal.account(), -1);
     }
 
     /** Returns a new list of the open withdrawals, in no particular order. */

@@ -69,7 +69,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ProgressReporter progress;
     private Egress egress;
     private DeadlineTimer timer;
-    private LogLookahead lookahead;
+
     private Throwable failure;
     private int leaderId = -1;
     private long term = -1;
@@ -107,7 +107,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     this::onJournalDivergence);
             progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
-            lookahead = new LogLookahead(machine);
+
             timer = new DeadlineTimer(cluster, ctx.time()::leaderTimeNs, machine::nextDeadline);
             if (snapshotImage != null) {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
@@ -164,10 +164,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
             return;
         }
         try {
-            if (header.buffer() == buffer) {
-                // The message was not reassembled, so it is still in the term buffer, followed by the next commands.
-                lookahead.onCommand(buffer, header.offset());
-            }
+
             final PrincipalKey principal = principals.get(session.id());
             isQueryable = false;
             machine.respondsToGroups(cluster.role() == Cluster.Role.LEADER);
@@ -439,7 +436,6 @@ public final class ExchangeService implements BackgroundSnapshotService {
                 egress.dropped(),
                 ctx.snapshots().tracker().facts(),
                 machine.encodingVersion(),
-                lookahead.commandsAhead(),
                 retentionFacts(),
                 pressureFacts(),
                 trading.sample(machine, journal.isLive()));

@@ -16,7 +16,6 @@ import io.unidatum.exchange.node.snapshot.SnapshotFacts;
  * @param journalLive whether frames are being published; false while they are compared with the recording.
  * @param clusterTime the time of the last command, in ns.
  * @param egressDropped the number of responses that could not be sent.
- * @param commandsAhead the number of commands seen in advance since start-up; see {@link LogLookahead}.
  */
 public record ServiceFacts(
         Cluster.Role role,
@@ -35,7 +34,7 @@ public record ServiceFacts(
         long egressDropped,
         SnapshotFacts snapshots,
         int encodingVersion,
-        long commandsAhead,
+
         RetentionFacts retention,
         PressureFacts pressure,
         TradingFacts trading) {
@@ -56,7 +55,6 @@ public record ServiceFacts(
             0,
             0,
             SnapshotFacts.NONE,
-            0,
             0,
             RetentionFacts.NONE,
             PressureFacts.NONE,

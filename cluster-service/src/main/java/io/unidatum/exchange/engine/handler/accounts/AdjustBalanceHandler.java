@@ -1,12 +1,13 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -29,8 +30,8 @@ public final class AdjustBalanceHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.get(command.account());
-        if (account == null) {
+        final int account = state.accounts.get(command.account());
+        if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final Asset asset = state.assets.get(decoder.assetId());
@@ -45,14 +46,14 @@ public final class AdjustBalanceHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        if (amount < 0 && account.available(asset) < -amount) {
+        if (amount < 0 && state.balances.available(account, asset) < -amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         if (amount > 0 && Money.add(asset.supply, amount) == Money.OVERFLOW) {
             return RejectReason.BALANCE_OVERFLOW;
         }
         asset.supply += amount;
-        account.addAvailable(asset, amount);
+        state.balances.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.ADJUSTMENT, amount, Bytes32.ZERO, reasonText);
         return RejectReason.NONE;
     }

@@ -1,10 +1,11 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -30,19 +31,19 @@ public final class CreateAccountHandler implements CommandHandler {
         if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
             return RejectReason.RESERVED_ACCOUNT;
         }
-        if (state.accounts.get(command.account()) != null) {
+        if (state.accounts.get(command.account()) != NO_ACCOUNT) {
             return RejectReason.ALREADY_EXISTS;
         }
         // Only an operator may assign a tier other than 0.
         if (!state.fees.exists(decoder.feeTier()) || command.role() == Role.ACCOUNTS && decoder.feeTier() != 0) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }
-        final RejectReason room = state.capacity.check(Resource.ACCOUNTS, null, 1);
+        final RejectReason room = state.capacity.check(Resource.ACCOUNTS, NO_ACCOUNT, 1);
         if (room != RejectReason.NONE) {
             return room;
         }
-        final Account account = state.accounts.create(command.account());
-        account.feeTier = decoder.feeTier();
+        final int account = state.accounts.create(command.account());
+        state.accounts.feeTier(account, decoder.feeTier());
         events.accountChanged(account, FixedText.EMPTY);
         return RejectReason.NONE;
     }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Keys;
 import io.unidatum.exchange.engine.base.Money;
@@ -7,7 +9,6 @@ import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -37,8 +38,8 @@ public final class DepositHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.get(command.account());
-        if (account == null) {
+        final int account = state.accounts.get(command.account());
+        if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final Asset asset = state.assets.get(decoder.assetId());
@@ -71,7 +72,7 @@ public final class DepositHandler implements CommandHandler {
             state.deposits.trim(state.capacity.limits().depositIds(), checkedSequence);
         }
         asset.supply += amount;
-        account.addAvailable(asset, amount);
+        state.balances.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.DEPOSIT, amount, Keys.read(id), FixedText.EMPTY);
         return RejectReason.NONE;
     }

@@ -6,7 +6,6 @@ import io.unidatum.exchange.engine.base.Keys;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -36,7 +35,7 @@ public final class EndWithdrawalHandler implements CommandHandler {
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final Withdrawal withdrawal = state.withdrawals.get(decoder.withdrawalId());
-        if (withdrawal == null || withdrawal.account().id != command.account()) {
+        if (withdrawal == null || state.accounts.id(withdrawal.account()) != command.account()) {
             return RejectReason.UNKNOWN_WITHDRAWAL;
         }
         final WithdrawalState end = decoder.state();
@@ -52,7 +51,7 @@ public final class EndWithdrawalHandler implements CommandHandler {
             return RejectReason.INVALID_NAME;
         }
         state.withdrawals.remove(withdrawal);
-        final Account house = state.accounts.get(ReservedAccounts.HOUSE);
+        final int house = state.accounts.get(ReservedAccounts.HOUSE);
         if (end == WithdrawalState.COMPLETED) {
             complete(withdrawal, networkFee, house);
             events.ended(withdrawal, end, networkFee, house, Keys.read(decoder.transactionId()), FixedText.EMPTY);
@@ -66,20 +65,20 @@ public final class EndWithdrawalHandler implements CommandHandler {
     /**
      * Completes a withdrawal. The house balance cannot overflow, because the fee is already part of the asset's supply.
      */
-    private static void complete(final Withdrawal withdrawal, final long networkFee, final Account house) {
+    private void complete(final Withdrawal withdrawal, final long networkFee, final int house) {
         final Asset asset = withdrawal.asset();
-        withdrawal.account().takeHeld(asset, withdrawal.hold());
-        house.addAvailable(asset, withdrawal.fee() - networkFee);
+        state.balances.takeHeld(withdrawal.account(), asset, withdrawal.hold());
+        state.balances.addAvailable(house, asset, withdrawal.fee() - networkFee);
         asset.supply -= withdrawal.amount() + networkFee;
     }
 
     private void fail(final Withdrawal withdrawal, final long now) {
-        final Account account = withdrawal.account();
+        final int account = withdrawal.account();
         final Asset asset = withdrawal.asset();
-        account.hold(asset, -withdrawal.hold());
+        state.balances.hold(account, asset, -withdrawal.hold());
         if (WithdrawalDays.dayOf(withdrawal.time()) == WithdrawalDays.dayOf(now)) {
             final WithdrawalDays days = state.withdrawals.days;
-            days.set(account.id, asset.id, days.amount(account, asset, now) - withdrawal.amount(), now);
+            days.set(state.accounts.id(account), asset.id, days.amount(account, asset, now) - withdrawal.amount(), now);
         }
     }
 }

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.events.FirmEvents;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -37,7 +38,7 @@ public final class FirmHandlers {
 
     public RejectReason setSubAccount(final Command command, final Outcome outcome) {
         naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account master = state.accounts.customer(command.account());
+        final int master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -45,8 +46,8 @@ public final class FirmHandlers {
         if (state.spendingLimits.isLimited(master, command.actor())) {
             return RejectReason.SPENDING_LIMIT;
         }
-        final Account named = state.accounts.ofFirm(master, naming.subAccount());
-        if (naming.subAccount() != 0 && (named == null || named == master)) {
+        final int named = state.accounts.ofFirm(master, naming.subAccount());
+        if (naming.subAccount() != 0 && (named == NO_ACCOUNT || named == master)) {
             return RejectReason.UNKNOWN_SUB_ACCOUNT;
         }
         final FixedText name =
@@ -55,35 +56,36 @@ public final class FirmHandlers {
                 || !(state.allowsNamesInAnyScript() ? AccountNames.isValid(name.utf8()) : name.isPrintable())) {
             return RejectReason.INVALID_NAME;
         }
-        if (Arrays.stream(master.subAccounts).anyMatch(other -> other != named && other.name.matches(name))) {
+        if (Arrays.stream(state.details.subAccounts(master))
+                .anyMatch(other -> other != named && state.details.name(other).matches(name))) {
             return RejectReason.ALREADY_EXISTS;
         }
-        if (named == null && master.subAccounts.length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
+        if (named == NO_ACCOUNT && state.details.subAccounts(master).length == ProtocolLimits.MAX_SUB_ACCOUNTS) {
             return RejectReason.TOO_MANY_SUB_ACCOUNTS;
         }
         final RejectReason room =
-                named == null ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
+                named == NO_ACCOUNT ? state.capacity.checkOne(Resource.ACCOUNTS, master, command) : RejectReason.NONE;
         if (room != RejectReason.NONE) {
             return room;
         }
 
-        final Account account = named == null ? create(master) : named;
-        account.name = name;
-        outcome.orderId = account.id;
+        final int account = named == NO_ACCOUNT ? create(master) : named;
+        state.details.name(account, name);
+        outcome.orderId = state.accounts.id(account);
         events.subAccountChanged(account);
         return RejectReason.NONE;
     }
 
     public RejectReason transfer(final Command command, final Outcome outcome) {
         transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account master = state.accounts.customer(command.account());
+        final int master = state.accounts.customer(command.account());
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final Account from = state.accounts.ofFirm(master, transfer.fromAccount());
-        final Account to = state.accounts.ofFirm(master, transfer.toAccount());
-        if (from == null || to == null) {
+        final int from = state.accounts.ofFirm(master, transfer.fromAccount());
+        final int to = state.accounts.ofFirm(master, transfer.toAccount());
+        if (from == NO_ACCOUNT || to == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_SUB_ACCOUNT;
         }
         final Asset asset = state.assets.get(transfer.assetId());
@@ -95,15 +97,17 @@ public final class FirmHandlers {
             return RejectReason.INVALID_AMOUNT;
         }
         // Funds in a blocked account could not be moved out again.
-        if (from.blocked || to.blocked && state.refusesTransfersToBlockedAccounts()) {
+        if (state.accounts.isBlockedItself(from)
+                || state.accounts.isBlockedItself(to) && state.refusesTransfersToBlockedAccounts()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (from.available(asset) < amount) {
+        if (state.balances.available(from, asset) < amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         // Transferring an entire balance does not increase the number of balances, so it skips the capacity check.
         // Funds can therefore always be moved to the master, the only account that can withdraw them.
-        final boolean isWhole = from.available(asset) == amount && from.held(asset) == 0;
+        final boolean isWhole =
+                state.balances.available(from, asset) == amount && state.balances.held(from, asset) == 0;
         final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
         if (room != RejectReason.NONE) {
             return room;
@@ -116,29 +120,29 @@ public final class FirmHandlers {
         if (spendingLimit != null) {
             spendingLimit.spend(amount, command.now());
         }
-        from.addAvailable(asset, -amount);
-        to.addAvailable(asset, amount);
+        state.balances.addAvailable(from, asset, -amount);
+        state.balances.addAvailable(to, asset, amount);
         accountEvents.transferred(from, to, asset, amount);
         return RejectReason.NONE;
     }
 
-    private RejectReason checkMaster(final Command command, final Account master) {
+    private RejectReason checkMaster(final Command command, final int master) {
 
-        if (master == null) {
+        if (master == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
-        if (master.isSubAccount()) {
+        if (state.accounts.isSubAccount(master)) {
             return RejectReason.MASTER_ACCOUNT_ONLY;
         }
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
-        return master.blocked ? RejectReason.ACCOUNT_BLOCKED : RejectReason.NONE;
+        return state.accounts.isBlockedItself(master) ? RejectReason.ACCOUNT_BLOCKED : RejectReason.NONE;
     }
 
-    private Account create(final Account master) {
-        final Account account = state.accounts.create(state.accounts.freeSubAccountId());
-        master.adopt(account);
+    private int create(final int master) {
+        final int account = state.accounts.create(state.accounts.freeSubAccountId());
+        state.accounts.adopt(master, account);
 
         riskRules.refresh(account);
         accountEvents.accountChanged(account, FixedText.EMPTY);

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.MassCancellation;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -32,8 +33,8 @@ public final class KillSwitchHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         reasonText.read(decoder.buffer(), decoder.offset() + KillSwitchDecoder.reasonEncodingOffset());
@@ -41,12 +42,14 @@ public final class KillSwitchHandler implements CommandHandler {
             return RejectReason.INVALID_NAME;
         }
         // No rate limit refuses a kill switch, so repeating it must not add a row to the audit trail each time.
-        if (!account.blocked || command.role() == Role.OPERATOR || !state.omitsRepeatedKillSwitches()) {
-            account.blocked = true;
+        if (!state.accounts.isBlockedItself(account)
+                || command.role() == Role.OPERATOR
+                || !state.omitsRepeatedKillSwitches()) {
+            state.accounts.blocked(account, true);
             events.accountChanged(account, reasonText);
         }
         cancellation.cancel(account, CancelReason.KILL_SWITCH);
-        for (final Account subAccount : account.subAccounts) {
+        for (final int subAccount : state.details.subAccounts(account)) {
             cancellation.cancel(subAccount, CancelReason.KILL_SWITCH);
         }
         return RejectReason.NONE;

@@ -1,9 +1,10 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -47,9 +48,13 @@ public final class OpenSenderHandler implements CommandHandler {
         if (command.account() == 0) {
             return new Sender.Identity(command.principal(), 0, 0, 0);
         }
-        final Account account = state.accounts.customer(command.account());
-        return account == null
+        final int account = state.accounts.customer(command.account());
+        return account == NO_ACCOUNT
                 ? null
-                : new Sender.Identity(Bytes32.ZERO, account.id, command.actor(), account.master.id);
+                : new Sender.Identity(
+                        Bytes32.ZERO,
+                        state.accounts.id(account),
+                        command.actor(),
+                        state.accounts.id(state.accounts.master(account)));
     }
 }

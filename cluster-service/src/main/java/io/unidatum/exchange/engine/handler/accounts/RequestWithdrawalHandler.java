@@ -1,5 +1,7 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.FixedText;
@@ -7,7 +9,6 @@ import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -41,11 +42,11 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (!Ascii.isAddress(decoder.buffer(), addressOffset, RequestWithdrawalDecoder.addressLength())) {
             return RejectReason.INVALID_ADDRESS;
         }
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
-        if (account.isSubAccount()) {
+        if (state.accounts.isSubAccount(account)) {
             return RejectReason.MASTER_ACCOUNT_ONLY;
         }
         final Asset asset = state.assets.get(decoder.assetId());
@@ -55,7 +56,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
-        if (account.blocked) {
+        if (state.accounts.isBlockedItself(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         final WithdrawalRules rules = state.withdrawals.rules(asset);
@@ -80,15 +81,19 @@ public final class RequestWithdrawalHandler implements CommandHandler {
                 new FixedText().read(decoder.buffer(), addressOffset));
         state.withdrawals.add(withdrawal);
         final WithdrawalDays days = state.withdrawals.days;
-        days.set(account.id, asset.id, days.amount(account, asset, command.now()) + amount, command.now());
-        account.hold(asset, withdrawal.hold());
+        days.set(
+                state.accounts.id(account),
+                asset.id,
+                days.amount(account, asset, command.now()) + amount,
+                command.now());
+        state.balances.hold(account, asset, withdrawal.hold());
         outcome.orderId = withdrawal.id();
         events.requested(withdrawal);
         return RejectReason.NONE;
     }
 
     private RejectReason check(
-            final Account account, final Asset asset, final long amount, final WithdrawalRules rules, final long now) {
+            final int account, final Asset asset, final long amount, final WithdrawalRules rules, final long now) {
         if (!rules.enabled()) {
             return RejectReason.WITHDRAWALS_DISABLED;
         }
@@ -102,7 +107,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (ofDay == Money.OVERFLOW || rules.dailyLimit() != 0 && ofDay > rules.dailyLimit()) {
             return RejectReason.WITHDRAWAL_LIMIT;
         }
-        if (account.openWithdrawals >= EngineLimits.MAX_OPEN_WITHDRAWALS_PER_ACCOUNT) {
+        if (state.details.openWithdrawals(account) >= EngineLimits.MAX_OPEN_WITHDRAWALS_PER_ACCOUNT) {
             return RejectReason.TOO_MANY_WITHDRAWALS;
         }
         final RejectReason room = state.capacity.checkWithdrawal(account, asset);
@@ -110,7 +115,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
             return room;
         }
         final long hold = Money.add(amount, rules.fee());
-        return hold == Money.OVERFLOW || account.available(asset) < hold
+        return hold == Money.OVERFLOW || state.balances.available(account, asset) < hold
                 ? RejectReason.INSUFFICIENT_BALANCE
                 : RejectReason.NONE;
     }

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -28,8 +29,8 @@ public final class SetAccountHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final AccountStatus status = decoder.status();
@@ -39,7 +40,7 @@ public final class SetAccountHandler implements CommandHandler {
         if (!state.fees.exists(decoder.feeTier())) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }
-        if (account.isSubAccount() && decoder.feeTier() != 0) {
+        if (state.accounts.isSubAccount(account) && decoder.feeTier() != 0) {
             return RejectReason.MASTER_ACCOUNT_ONLY;
         }
         if (decoder.maxOpenOrders() > EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT
@@ -50,10 +51,10 @@ public final class SetAccountHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        account.blocked = status == AccountStatus.BLOCKED;
-        account.feeTier = decoder.feeTier();
-        account.maxOpenOrders = (int) decoder.maxOpenOrders();
-        account.maxOrdersPerSecond = (int) decoder.maxOrdersPerSecond();
+        state.accounts.blocked(account, status == AccountStatus.BLOCKED);
+        state.accounts.feeTier(account, decoder.feeTier());
+        state.accounts.maxOpenOrders(account, (int) decoder.maxOpenOrders());
+        state.accounts.maxOrdersPerSecond(account, (int) decoder.maxOrdersPerSecond());
         events.accountChanged(account, reasonText);
         return RejectReason.NONE;
     }

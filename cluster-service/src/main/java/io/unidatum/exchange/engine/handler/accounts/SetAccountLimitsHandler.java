@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.ProtectionEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
@@ -32,11 +33,13 @@ public final class SetAccountLimitsHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
-        final RejectReason refusal = account.isSubAccount() ? checkMaster(account.master, command) : RejectReason.NONE;
+        final RejectReason refusal = state.accounts.isSubAccount(account)
+                ? checkMaster(state.accounts.master(account), command)
+                : RejectReason.NONE;
         if (refusal != RejectReason.NONE) {
             return refusal;
         }
@@ -67,11 +70,11 @@ public final class SetAccountLimitsHandler implements CommandHandler {
      * Checks that a change to a sub-account's limits comes from a master that may make it. Operators cannot set these
      * limits, because the master could simply remove them.
      */
-    private RejectReason checkMaster(final Account master, final Command command) {
+    private RejectReason checkMaster(final int master, final Command command) {
         if (command.role() != Role.GATEWAY) {
             return RejectReason.MASTER_ACCOUNT_ONLY;
         }
-        if (master.blocked) {
+        if (state.accounts.isBlockedItself(master)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         return state.spendingLimits.isLimited(master, command.actor())

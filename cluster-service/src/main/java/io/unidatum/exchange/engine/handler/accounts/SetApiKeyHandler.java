@@ -1,11 +1,12 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Permissions;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -33,8 +34,8 @@ public final class SetApiKeyHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         if (decoder.apiKeyId() <= 0 || decoder.generation() == SetApiKeyDecoder.generationNullValue()) {
@@ -60,7 +61,7 @@ public final class SetApiKeyHandler implements CommandHandler {
             return RejectReason.UNSUPPORTED;
         }
         final ApiKeys.ApiKey before = state.apiKeys.get(decoder.apiKeyId());
-        if (before != null && before.account() != account.id) {
+        if (before != null && before.account() != state.accounts.id(account)) {
             return RejectReason.ALREADY_EXISTS;
         }
         final RejectReason room =
@@ -70,7 +71,7 @@ public final class SetApiKeyHandler implements CommandHandler {
         }
         final ApiKeys.ApiKey key = new ApiKeys.ApiKey(
                 decoder.apiKeyId(),
-                account.id,
+                state.accounts.id(account),
                 decoder.generation(),
                 permissions,
                 enabled == BooleanType.TRUE,

@@ -1,9 +1,10 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.DisconnectWatch;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -29,8 +30,8 @@ public final class SetConnectionHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final ConnectionState newState = decoder.state();
@@ -46,7 +47,7 @@ public final class SetConnectionHandler implements CommandHandler {
                 : end(connection, newState, command.now());
     }
 
-    private RejectReason open(final Account account, final WatchedConnection connection, final Command command) {
+    private RejectReason open(final int account, final WatchedConnection connection, final Command command) {
         final long gracePeriodNs = decoder.gracePeriodNs();
         if (gracePeriodNs < 0 || gracePeriodNs > ProtocolLimits.MAX_GRACE_PERIOD_NS) {
             return RejectReason.INVALID_DURATION;

@@ -1,13 +1,16 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.ProtectionEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.MassCancellation;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.DeadManTimer;
+import io.unidatum.exchange.engine.state.DeadManTimers;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.Timed;
@@ -20,12 +23,14 @@ import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 public final class SetDeadManTimerHandler implements CommandHandler {
     private final SetDeadManTimerDecoder decoder = new SetDeadManTimerDecoder();
     private final ExchangeState state;
+    private final DeadManTimers timers;
     private final ProtectionEvents events;
     private final MassCancellation cancellation;
 
     public SetDeadManTimerHandler(
             final ExchangeState state, final ProtectionEvents events, final MassCancellation cancellation) {
         this.state = state;
+        this.timers = state.deadManTimers;
         this.events = events;
         this.cancellation = cancellation;
     }
@@ -33,8 +38,8 @@ public final class SetDeadManTimerHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final long timeoutNs = decoder.timeoutNs();
@@ -43,14 +48,12 @@ public final class SetDeadManTimerHandler implements CommandHandler {
                         || timeoutNs > EngineLimits.MAX_DEAD_MAN_TIMEOUT_NS)) {
             return RejectReason.INVALID_DURATION;
         }
-        account.deadManTimeoutNs = timeoutNs;
-        account.deadManCoversFirm = timeoutNs != 0 && command.templateId() == SetFirmDeadManTimerDecoder.TEMPLATE_ID;
         if (timeoutNs == 0) {
-            state.deadlines.deadManTimers.remove(account);
+            timers.stop(account);
             events.deadManTimerSet(account, 0, 0);
         } else {
             final long deadline = Money.addSaturating(command.now(), timeoutNs);
-            state.deadlines.deadManTimers.set(account, deadline);
+            timers.start(account, timeoutNs, command.templateId() == SetFirmDeadManTimerDecoder.TEMPLATE_ID, deadline);
             events.deadManTimerSet(account, timeoutNs, deadline);
         }
         return RejectReason.NONE;
@@ -59,26 +62,27 @@ public final class SetDeadManTimerHandler implements CommandHandler {
     /** Extends all timers by the time that the cluster had no leader. */
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
-            if (state.deadlines.deadManTimers.time((Account) timed) <= state.time - gapNs) {
+            final int account = ((DeadManTimer) timed).account;
+            if (timers.deadline(account) <= state.time - gapNs) {
                 // The timer ran out before the gap, so its orders are already overdue.
                 continue;
             }
-            final Account account = state.barrier.preserve((Account) timed);
-            final long deadline = Money.addSaturating(state.deadlines.deadManTimers.time(account), gapNs);
-            state.deadlines.deadManTimers.set(account, deadline);
-            events.deadManTimerSet(account, account.deadManTimeoutNs, deadline);
+            state.barrier.preserveAccount(account);
+            final long deadline = Money.addSaturating(timers.deadline(account), gapNs);
+            timers.start(account, timers.timeoutNs(account), timers.coversFirm(account), deadline);
+            events.deadManTimerSet(account, timers.timeoutNs(account), deadline);
         }
     }
 
     /** Disarms an expired timer and cancels the orders that it covers. */
-    public void onDue(final Account account, final long now) {
-        final boolean coversFirm = account.deadManCoversFirm;
-        account.deadManCoversFirm = false;
-        account.deadManTimeoutNs = 0;
+    public void onDue(final DeadManTimer timer, final long now) {
+        final int account = timer.account;
+        final boolean coversFirm = timers.coversFirm(account);
+        timers.stop(account);
         events.deadManTimerSet(account, 0, 0);
         cancellation.cancel(account, CancelReason.DEAD_MAN);
         if (coversFirm) {
-            for (final Account subAccount : account.subAccounts) {
+            for (final int subAccount : state.details.subAccounts(account)) {
                 cancellation.cancel(subAccount, CancelReason.DEAD_MAN);
             }
         }

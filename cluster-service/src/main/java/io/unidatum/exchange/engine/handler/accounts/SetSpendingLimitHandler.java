@@ -4,7 +4,6 @@ import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -34,7 +33,7 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         if (key == null || key.account() != command.account()) {
             return RejectReason.UNKNOWN_API_KEY;
         }
-        final Account account = state.accounts.get(key.account());
+        final int account = state.accounts.get(key.account());
         final long name =
                 Ascii.word(decoder.buffer(), decoder.offset() + SetSpendingLimitDecoder.assetEncodingOffset());
         if (name == 0) {
@@ -45,12 +44,12 @@ public final class SetSpendingLimitHandler implements CommandHandler {
         return asset == null ? RejectReason.UNKNOWN_ASSET : set(account, key.id(), asset, command);
     }
 
-    void lift(final Account account, final long apiKeyId) {
+    void lift(final int account, final long apiKeyId) {
         state.spendingLimits.lift(account, apiKeyId);
         events.limitChanged(account, apiKeyId, null);
     }
 
-    private RejectReason set(final Account account, final long apiKeyId, final Asset asset, final Command command) {
+    private RejectReason set(final int account, final long apiKeyId, final Asset asset, final Command command) {
         final SpendingPeriod period = decoder.period();
         if (period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN) {
             return RejectReason.UNKNOWN_ENUM_VALUE;

@@ -1,13 +1,12 @@
 package io.unidatum.exchange.engine.handler.admin;
 
-import io.unidatum.exchange.book.MatchListener;
+import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.InstrumentTerms;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -22,10 +21,10 @@ public final class CreateInstrumentHandler implements CommandHandler {
     private final CreateInstrumentDecoder decoder = new CreateInstrumentDecoder();
     private final ExchangeState state;
     private final AdminEvents events;
-    private final MatchListener<EngineOrder> matchListener;
+    private final IndexedListener matchListener;
 
     public CreateInstrumentHandler(
-            final ExchangeState state, final AdminEvents events, final MatchListener<EngineOrder> matchListener) {
+            final ExchangeState state, final AdminEvents events, final IndexedListener matchListener) {
         this.state = state;
         this.events = events;
         this.matchListener = matchListener;
@@ -68,7 +67,7 @@ public final class CreateInstrumentHandler implements CommandHandler {
                 decoder.lotSize(),
                 decoder.maxOrderQuantity(),
                 decoder.protectionBand());
-        events.instrumentCreated(state.instruments.create(terms, matchListener));
+        events.instrumentCreated(state.instruments.create(terms, state.orders, matchListener));
         return RejectReason.NONE;
     }
 

@@ -68,7 +68,7 @@ public final class FeeHandlers {
                 return RejectReason.INVALID_LIMIT;
             }
             for (final FirmVolume firm : FirmVolumes.all(state)) {
-                state.barrier.preserve(firm.master);
+                state.barrier.preserveAccount(firm.master);
                 firm.clear();
             }
         }

@@ -1,5 +1,9 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
@@ -12,13 +16,17 @@ import io.unidatum.exchange.engine.rules.OrderListRules;
 import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderExtras;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.engine.state.TriggerBook;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -35,10 +43,18 @@ public final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderExtras extras;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final CurrentRates rates;
     private final RiskRules riskRules;
     private final OrderEvents events;
     private final OrderExecution execution;
+    private final OrderListRules listRules;
 
     /** The current command's values; 0 leaves one unchanged. */
     private long newPrice;
@@ -48,10 +64,18 @@ public final class AmendOrderHandler implements CommandHandler {
 
     public AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.extras = state.extras;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
         this.events = events;
         this.execution = execution;
+        this.listRules = new OrderListRules(state);
     }
 
     @Override
@@ -64,18 +88,21 @@ public final class AmendOrderHandler implements CommandHandler {
         newPrice = decoder.newPrice();
         newQuantity = decoder.newQuantity();
         newStopPrice = decoder.newStopPrice() == AmendOrderDecoder.newStopPriceNullValue() ? 0 : decoder.newStopPrice();
-        final Account account = state.accounts.get(command.account());
-        if (account == null) {
+        final int account = state.accounts.get(command.account());
+        if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final int idOffset = decoder.offset() + AmendOrderDecoder.clientOrderIdEncodingOffset();
-        final EngineOrder order = decoder.orderId() != 0
+        final int order = decoder.orderId() != 0
                 ? state.openOrders.get(account, decoder.orderId())
-                : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
-        if (order == null || awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
+                : state.openOrders.get(
+                        account,
+                        clientOrderId.read(command.bytes(), idOffset).hashFor(state.hashing, command.account()));
+        if (order == NO_ORDER
+                || awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (order.isTied() && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {
+        if (lists.isTied(order) && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {
             return RejectReason.UNSUPPORTED;
         }
         if (state.retention.isOrderEntrySuspended() && !isReductionInPlace(order)) {
@@ -92,21 +119,21 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     /** Whether an order has been triggered, and waits for its turn or for the end of an auction. */
-    private static boolean awaitsExecution(final EngineOrder order) {
-        return order.waitingPlace == OrderPlace.TRIGGERED || order.isResting() && !order.mayRest;
+    private boolean awaitsExecution(final int order) {
+        return terms.waitingPlace(order) == OrderPlace.TRIGGERED || orders.isResting(order) && !orders.mayRest(order);
     }
 
-    private boolean isMove(final EngineOrder order) {
+    private boolean isMove(final int order) {
         return state.allowsMovingTiedOrders()
-                && OrderListRules.mayMove(order)
-                && (newQuantity == 0 || newQuantity == order.quantity());
+                && listRules.mayMove(order)
+                && (newQuantity == 0 || newQuantity == orders.quantity(order));
     }
 
-    private RejectReason checkValues(final EngineOrder order) {
-        final Instrument instrument = order.instrument;
+    private RejectReason checkValues(final int order) {
+        final Instrument instrument = orders.instrument(order);
         if (newPrice != 0) {
             final RejectReason reason =
-                    order.isMarket() ? RejectReason.INVALID_PRICE : OrderRules.checkPrice(instrument, newPrice);
+                    orders.isMarket(order) ? RejectReason.INVALID_PRICE : OrderRules.checkPrice(instrument, newPrice);
             if (reason != RejectReason.NONE) {
                 return reason;
             }
@@ -116,13 +143,13 @@ public final class AmendOrderHandler implements CommandHandler {
             if (reason != RejectReason.NONE) {
                 return reason;
             }
-            if (order.display() != 0 && !OrderTermRules.isDisplayEnough(order.display(), newLots(order))) {
+            if (orders.display(order) != 0 && !OrderTermRules.isDisplayEnough(orders.display(order), newLots(order))) {
                 return RejectReason.INVALID_DISPLAY_QUANTITY;
             }
         }
 
-        final boolean mayHaveStopPrice = (order.waitingPlace != null || order.isMarket())
-                && OrderTypes.hasStopPrice(order.type())
+        final boolean mayHaveStopPrice = (terms.waitingPlace(order) != null || orders.isMarket(order))
+                && OrderTypes.hasStopPrice(orders.type(order))
                 && newStopPrice > 0
                 && !wouldUndoTrigger(order);
         return newStopPrice == 0 || mayHaveStopPrice && instrument.tick.divides(newStopPrice)
@@ -135,130 +162,132 @@ public final class AmendOrderHandler implements CommandHandler {
      * This is not allowed, because triggering is irreversible: a new stop price then only moves the order's protection
      * price.
      */
-    private boolean wouldUndoTrigger(final EngineOrder order) {
-        final long lastPrice = order.instrument.lastPrice;
-        return (order.has(OrderFlag.SUSPENDED) || order.isResting())
-                && newStopTicks(order) != order.stopTicks
-                && (order.isBuy() ? newStopPrice > lastPrice : newStopPrice < lastPrice);
+    private boolean wouldUndoTrigger(final int order) {
+        final long lastPrice = orders.instrument(order).lastPrice;
+        return (orders.has(order, OrderFlag.SUSPENDED) || orders.isResting(order))
+                && newStopTicks(order) != terms.stopTicks(order)
+                && (orders.isBuy(order) ? newStopPrice > lastPrice : newStopPrice < lastPrice);
     }
 
-    private RejectReason checkChange(final EngineOrder order) {
+    private RejectReason checkChange(final int order) {
         final long newLots = newLots(order);
-        if (newLots <= order.quantityLots - order.leaves()) {
+        if (newLots <= orders.quantityLots(order) - orders.leaves(order)) {
             return RejectReason.QUANTITY_BELOW_FILLED;
         }
-        final boolean samePrices =
-                (newPrice == 0 || newPrice == order.protocolPrice()) && newStopTicks(order) == order.stopTicks;
-        return newLots == order.quantityLots && samePrices ? RejectReason.NOTHING_TO_AMEND : RejectReason.NONE;
+        final boolean samePrices = (newPrice == 0 || newPrice == orders.protocolPrice(order))
+                && newStopTicks(order) == terms.stopTicks(order);
+        return newLots == orders.quantityLots(order) && samePrices ? RejectReason.NOTHING_TO_AMEND : RejectReason.NONE;
     }
 
-    private RejectReason checkAccess(final EngineOrder order, final long now) {
-        if (order.account.isBlocked()) {
+    private RejectReason checkAccess(final int order, final long now) {
+        if (accounts.isBlocked(orders.account(order))) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (order.instrument.isRestricted) {
+        if (orders.instrument(order).isRestricted) {
             final RejectReason reason = MarketAccess.checkAmend(
+                    orders,
                     order,
-                    order.has(OrderFlag.POST_ONLY),
-                    order.waitingPlace != null,
+                    orders.has(order, OrderFlag.POST_ONLY),
+                    terms.waitingPlace(order) != null,
                     isReductionInPlace(order),
                     newTicks(order));
             if (reason != RejectReason.NONE) {
                 return reason;
             }
         }
-        return order.account.isWithinRate(now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
+        return accounts.isWithinRate(orders.account(order), now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
     }
 
-    private boolean isReductionInPlace(final EngineOrder order) {
-        return order.isResting()
-                && newTicks(order) == order.price()
-                && (!order.isMarket() || newStopTicks(order) == order.stopTicks)
-                && newLots(order) < order.quantityLots;
+    private boolean isReductionInPlace(final int order) {
+        return orders.isResting(order)
+                && newTicks(order) == orders.price(order)
+                && (!orders.isMarket(order) || newStopTicks(order) == terms.stopTicks(order))
+                && newLots(order) < orders.quantityLots(order);
     }
 
-    private RejectReason amend(final EngineOrder order, final Command command, final Outcome outcome) {
-        final Account account = order.account;
-        final long oldLeaves = order.leaves();
-        final long leaves = newLots(order) - (order.quantityLots - oldLeaves);
+    private RejectReason amend(final int order, final Command command, final Outcome outcome) {
+        final int account = orders.account(order);
+        final long oldLeaves = orders.leaves(order);
+        final long leaves = newLots(order) - (orders.quantityLots(order) - oldLeaves);
         final long ticks = newTicks(order);
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         if (state.enforcesMinimumSize()
-                && !order.isMarket()
-                && !order.isTied()
-                && order.instrument.isTooSmall(ticks, newLots(order))) {
+                && !orders.isMarket(order)
+                && !lists.isTied(order)
+                && orders.instrument(order).isTooSmall(ticks, newLots(order))) {
             return RejectReason.ORDER_TOO_SMALL;
         }
-        if (newStopTicks(order) != order.stopTicks
-                && !order.has(OrderFlag.PENDING | OrderFlag.SUSPENDED)
-                && !order.isResting()
-                && order.wouldTriggerAt(newStopTicks(order))) {
+        if (newStopTicks(order) != terms.stopTicks(order)
+                && !orders.has(order, OrderFlag.PENDING | OrderFlag.SUSPENDED)
+                && !orders.isResting(order)
+                && terms.wouldTriggerAt(order, newStopTicks(order))) {
             return RejectReason.WOULD_TRIGGER;
         }
         final boolean inPlace = isReductionInPlace(order);
-        if (order.has(OrderFlag.POST_ONLY)
-                && order.isResting()
+        if (orders.has(order, OrderFlag.POST_ONLY)
+                && orders.isResting(order)
                 && !inPlace
-                && MarketAccess.wouldTake(order.instrument, order.side(), ticks)) {
+                && MarketAccess.wouldTake(orders.instrument(order), orders.side(order), ticks)) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
         final RejectReason reason = checkLimits(order, ticks, leaves);
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final EngineOrder holder = order.holder();
-        final long hold = order.isTied() ? order.tiedHoldAt(ticks) : rates.holdFor(order, ticks, leaves);
+        final int holder = terms.holder(order);
+        final long hold = lists.isTied(order) ? funds.tiedHoldAt(order, ticks) : rates.holdFor(order, ticks, leaves);
         if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (hold - holder.hold > account.available(order.heldAsset())) {
+        if (hold - orders.hold(holder) > balances.available(account, orders.heldAsset(order))) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         if (leaves > oldLeaves
-                && (order.mayRest || order.isResting())
-                && !order.instrument.hasRoomFor(order, leaves - oldLeaves)) {
+                && (orders.mayRest(order) || orders.isResting(order))
+                && !orders.instrument(order).hasRoomFor(order, leaves - oldLeaves)) {
             return RejectReason.QUANTITY_TOO_LARGE;
         }
 
         // Unless the order is only reduced, charge all of it to the amending key. Otherwise a key could bypass its
         // limit by amending orders placed with other keys.
         final boolean keepsLimit = inPlace || isExempt(order, command);
-        final KeySpendingLimit spendingLimit =
-                keepsLimit ? order.spendingLimit : state.spendingLimits.of(account, command.actor(), order.heldAsset());
+        final KeySpendingLimit spendingLimit = keepsLimit
+                ? funds.spendingLimit(order)
+                : state.spendingLimits.of(account, command.actor(), orders.heldAsset(order));
         // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
         // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
-        final boolean isUnbounded =
-                spendingLimit != null && spendingLimit != order.spendingLimit && order.openEntry() != null;
+        final boolean isUnbounded = spendingLimit != null
+                && spendingLimit != funds.spendingLimit(order)
+                && lists.openEntry(order) != NO_ORDER;
         if (isUnbounded
                 || !KeySpendingLimit.covers(
                         spendingLimit,
-                        spendingLimit == order.spendingLimit ? hold - holder.hold : hold,
+                        spendingLimit == funds.spendingLimit(order) ? hold - orders.hold(holder) : hold,
                         command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
-        account.hold(order.heldAsset(), hold - holder.hold);
-        account.countOrder(command.now());
-        holder.hold(hold);
-        order.chargeTo(spendingLimit);
-        if (order.linked != null) {
-            order.linked.chargeTo(spendingLimit);
+        balances.hold(account, orders.heldAsset(order), hold - orders.hold(holder));
+        accounts.countOrder(account, command.now());
+        funds.changeHold(holder, hold);
+        funds.chargeTo(order, spendingLimit);
+        if (terms.linked(order) != NO_ORDER) {
+            funds.chargeTo(terms.linked(order), spendingLimit);
         }
         if (!inPlace
                 && state.movesOrdersToLatestConnection()
                 && state.connections.get(account, command.connectionId()) != null) {
             takeOver(order, command.connectionId());
-            if (order.linked != null) {
-                takeOver(order.linked, command.connectionId());
+            if (terms.linked(order) != NO_ORDER) {
+                takeOver(terms.linked(order), command.connectionId());
             }
         }
-        if (order.list != null && leaves > oldLeaves) {
-            order.list.exemptKey = 0;
+        if (lists.contains(order) && leaves > oldLeaves) {
+            lists.exemptKey(order, 0);
         }
         rates.beforeResize(order, leaves);
-        order.quantityLots += leaves - oldLeaves;
-        if (order.waitingPlace != null) {
+        if (terms.waitingPlace(order) != null) {
             change(order, ticks, leaves, outcome);
         } else if (inPlace) {
             reduce(order, leaves, outcome);
@@ -272,56 +301,61 @@ public final class AmendOrderHandler implements CommandHandler {
      * Moves an order to the connection that has amended it. An order with a trigger, or of a list or pair, stays
      * without one if it had none: moving a stop-loss must not make it end with a session.
      */
-    private void takeOver(final EngineOrder order, final long connectionId) {
-        if (order.connectionId != 0 || order.isLimit() && order.linked == null && order.list == null) {
+    private void takeOver(final int order, final long connectionId) {
+        if (extras.connectionId(order) != 0
+                || orders.isLimit(order) && terms.linked(order) == NO_ORDER && !lists.contains(order)) {
             state.connections.assign(order, connectionId);
         }
     }
 
-    private RejectReason checkLimits(final EngineOrder order, final long ticks, final long leaves) {
-        if (!order.isTied()) {
-            return leaves > order.leaves() || ticks > order.price()
+    private RejectReason checkLimits(final int order, final long ticks, final long leaves) {
+        if (!lists.isTied(order)) {
+            return leaves > orders.leaves(order) || ticks > orders.price(order)
                     ? riskRules.checkAmended(order, ticks, newLots(order), leaves)
                     : RejectReason.NONE;
         }
-        final RejectReason reason = OrderListRules.checkMove(order, ticks, newStopTicks(order));
-        if (reason != RejectReason.NONE || ticks <= order.price()) {
+        final RejectReason reason = listRules.checkMove(order, ticks, newStopTicks(order));
+        if (reason != RejectReason.NONE || ticks <= orders.price(order)) {
             return reason;
         }
         // Check an exit order at the quantity that it would reach if its entry order filled completely.
-        final EngineOrder entry = order.has(OrderFlag.PENDING) ? null : order.openEntry();
-        final long lots = order.quantityLots + (entry == null ? 0 : entry.leaves());
-        return riskRules.checkOrder(order.account, order.instrument, lots, order.instrument.notional(ticks, lots));
+        final int entry = orders.has(order, OrderFlag.PENDING) ? NO_ORDER : lists.openEntry(order);
+        final long lots = orders.quantityLots(order) + (entry == NO_ORDER ? 0 : orders.leaves(entry));
+        return riskRules.checkOrder(
+                orders.account(order),
+                orders.instrument(order),
+                lots,
+                orders.instrument(order).notional(ticks, lots));
     }
 
     /**
      * Returns whether the amendment is exempt from spending limits. It is exempt if the order is an exit funded by an
      * entry that the same API key placed, and the amendment does not enlarge it.
      */
-    private boolean isExempt(final EngineOrder order, final Command command) {
-        return order.list != null
-                && order.list.exemptKey != 0
-                && order.list.exemptKey == command.actor()
-                && newLots(order) <= order.quantityLots;
+    private boolean isExempt(final int order, final Command command) {
+        return lists.contains(order)
+                && lists.exemptKey(order) != 0
+                && lists.exemptKey(order) == command.actor()
+                && newLots(order) <= orders.quantityLots(order);
     }
 
-    private void reduce(final EngineOrder order, final long leaves, final Outcome outcome) {
-        final long oldLeaves = order.leaves();
-        final long oldVisible = order.visible();
-        order.instrument.book.reduce(order, leaves);
+    private void reduce(final int order, final long leaves, final Outcome outcome) {
+        final long oldLeaves = orders.leaves(order);
+        final long oldVisible = orders.visible(order);
+        orders.instrument(order).book.reduce(order, leaves);
         state.openQuantities.recount(order);
-        events.amended(order, order.price(), oldLeaves, oldVisible, true);
-        outcome.order(order, order.openStatus());
+        events.amended(order, orders.price(order), oldLeaves, oldVisible, true);
+        outcome.order(orders, order, orders.openStatus(order));
     }
 
-    private void replace(final EngineOrder order, final long ticks, final long leaves, final Outcome outcome) {
-        final long oldTicks = order.price();
-        final long oldLeaves = order.leaves();
-        final long oldVisible = order.visible();
-        order.instrument.book.remove(order);
-        order.reopen(ticks, leaves);
-        final boolean movesStop = newStopTicks(order) != order.stopTicks;
-        order.stopTicks = newStopTicks(order);
+    private void replace(final int order, final long ticks, final long leaves, final Outcome outcome) {
+        final long oldTicks = orders.price(order);
+        final long oldLeaves = orders.leaves(order);
+        final long oldVisible = orders.visible(order);
+        orders.instrument(order).book.remove(order);
+        orders.reopen(order, ticks, leaves);
+        final boolean movesStop = newStopTicks(order) != terms.stopTicks(order);
+        terms.stopTicks(order, newStopTicks(order));
         events.amended(order, oldTicks, oldLeaves, oldVisible, false, movesStop);
         execution.execute(order, outcome);
     }
@@ -330,51 +364,55 @@ public final class AmendOrderHandler implements CommandHandler {
      * Applies the new price, quantity and stop price to an order that is in the trigger book rather than resting in the
      * order book.
      */
-    private void change(final EngineOrder order, final long ticks, final long leaves, final Outcome outcome) {
-        final long oldTicks = order.price();
-        final long oldLeaves = order.leaves();
-        final TriggerBook triggers = order.instrument.triggers;
+    private void change(final int order, final long ticks, final long leaves, final Outcome outcome) {
+        final long oldTicks = orders.price(order);
+        final long oldLeaves = orders.leaves(order);
+        final TriggerBook triggers = orders.instrument(order).triggers;
         final long stopTicks = newStopTicks(order);
-        final boolean isOnStandby = order.waitingPlace == OrderPlace.STANDBY;
-        final boolean awaitsTrigger = order.waitingPlace == OrderPlace.WAITING
-                || stopTicks != order.stopTicks && !order.has(OrderFlag.PENDING | OrderFlag.SUSPENDED);
+        final boolean isOnStandby = terms.waitingPlace(order) == OrderPlace.STANDBY;
+        final boolean awaitsTrigger = terms.waitingPlace(order) == OrderPlace.WAITING
+                || stopTicks != terms.stopTicks(order) && !orders.has(order, OrderFlag.PENDING | OrderFlag.SUSPENDED);
         if (awaitsTrigger || isOnStandby) {
             triggers.remove(order);
         } else {
             triggers.resize(order, leaves);
         }
-        order.stopTicks = stopTicks;
-        order.reopen(ticks, leaves);
+        terms.stopTicks(order, stopTicks);
+        orders.reopen(order, ticks, leaves);
         if (awaitsTrigger) {
             triggers.add(order);
             execution.cascade().electIfReached(order);
         } else if (isOnStandby) {
             triggers.addStandby(order);
-            execution.cascade().resume(order.instrument);
+            execution.cascade().resume(orders.instrument(order));
         }
         state.openQuantities.recount(order);
         // Journal readers interpret a loss of priority as the activation of a pending order.
-        events.amended(order, oldTicks, oldLeaves, oldLeaves, order.has(OrderFlag.PENDING));
-        outcome.order(order, order.openStatus());
+        events.amended(order, oldTicks, oldLeaves, oldLeaves, orders.has(order, OrderFlag.PENDING));
+        outcome.order(orders, order, orders.openStatus(order));
     }
 
     /** Returns the new price in ticks, or OVERFLOW. A market order's price is derived from its trigger. */
-    private long newTicks(final EngineOrder order) {
+    private long newTicks(final int order) {
         if (newPrice != 0) {
-            return order.instrument.ticks(newPrice);
+            return orders.instrument(order).ticks(newPrice);
         }
         final long stopTicks = newStopTicks(order);
-        return order.isMarket() && stopTicks != order.stopTicks
-                ? ProtectionPrice.ticks(order.instrument, order.side(), stopTicks)
-                : order.price();
+        return orders.isMarket(order) && stopTicks != terms.stopTicks(order)
+                ? ProtectionPrice.ticks(orders.instrument(order), orders.side(order), stopTicks)
+                : orders.price(order);
     }
 
-    private long newLots(final EngineOrder order) {
-        return newQuantity == 0 ? order.quantityLots : order.instrument.lots(newQuantity);
+    private long newLots(final int order) {
+        return newQuantity == 0
+                ? orders.quantityLots(order)
+                : orders.instrument(order).lots(newQuantity);
     }
 
-    private long newStopTicks(final EngineOrder order) {
+    private long newStopTicks(final int order) {
 
-        return newStopPrice == 0 ? order.stopTicks : order.instrument.ticks(newStopPrice);
+        return newStopPrice == 0
+                ? terms.stopTicks(order)
+                : orders.instrument(order).ticks(newStopPrice);
     }
 }

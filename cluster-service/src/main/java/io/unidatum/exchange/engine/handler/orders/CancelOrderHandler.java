@@ -1,12 +1,14 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -19,28 +21,32 @@ public final class CancelOrderHandler implements CommandHandler {
 
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
+    private final OrderRecords orders;
     private final OrderExecution execution;
 
     public CancelOrderHandler(final ExchangeState state, final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
         this.execution = execution;
     }
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
 
-        final Account account = state.accounts.get(command.account());
-        if (account == null) {
+        final int account = state.accounts.get(command.account());
+        if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final int idOffset = command.blockOffset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
         final long orderId = LittleEndian.getLong(
                 command.bytes(), command.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset());
-        final EngineOrder order = orderId != 0
+        final int order = orderId != 0
                 ? state.openOrders.get(account, orderId)
-                : state.openOrders.get(account, clientOrderId.read(command.bytes(), idOffset));
+                : state.openOrders.get(
+                        account,
+                        clientOrderId.read(command.bytes(), idOffset).hashFor(state.hashing, command.account()));
         // A client order id may have been reused since a late cancel was sent, whereas an order id never is.
-        if (order == null || orderId == 0 && order.acceptedTime > command.sparesAfter()) {
+        if (order == NO_ORDER || orderId == 0 && orders.acceptedTime(order) > command.sparesAfter()) {
             return RejectReason.UNKNOWN_ORDER;
         }
         execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);

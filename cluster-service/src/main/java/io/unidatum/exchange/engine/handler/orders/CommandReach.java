@@ -1,13 +1,14 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.matching.OverdueRemoval;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
@@ -29,14 +30,16 @@ public final class CommandReach {
     private final MassQuoteDecoder quote = new MassQuoteDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
+    private final OrderRecords orders;
     private final OverdueRemoval removal;
 
     public CommandReach(final ExchangeState state, final OverdueRemoval removal) {
         this.state = state;
+        this.orders = state.orders;
         this.removal = removal;
     }
 
-    public void clear(final Command command, final Account account) {
+    public void clear(final Command command, final int account) {
         switch (command.templateId()) {
             case NewOrderDecoder.TEMPLATE_ID ->
                 clearFor(account, newOrder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), 0));
@@ -54,22 +57,22 @@ public final class CommandReach {
         }
     }
 
-    private void clearForReplacement(final Command command, final Account account) {
+    private void clearForReplacement(final Command command, final int account) {
         replace.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         survivor(command, account, replace.orderId(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
         clearForGroup(command, account);
     }
 
-    private void clearForAmendment(final Command command, final Account account) {
+    private void clearForAmendment(final Command command, final int account) {
         amend.wrap(command.buffer(), command.blockOffset(), command.blockLength(), 0);
-        final EngineOrder order =
-                survivor(command, account, amend.orderId(), AmendOrderDecoder.clientOrderIdEncodingOffset());
-        if (order != null) {
-            clearUpTo(account, order.instrument.id, order.isBuy() ? Side.BUY : Side.SELL, amend.newPrice());
+        final int order = survivor(command, account, amend.orderId(), AmendOrderDecoder.clientOrderIdEncodingOffset());
+        if (order != NO_ORDER) {
+            clearUpTo(
+                    account, orders.instrument(order).id, orders.isBuy(order) ? Side.BUY : Side.SELL, amend.newPrice());
         }
     }
 
-    private void clearForQuotes(final Command command, final Account account) {
+    private void clearForQuotes(final Command command, final int account) {
         quote.wrap(command.buffer(), command.blockOffset(), command.blockLength(), MassQuoteDecoder.SCHEMA_VERSION);
         final MassQuoteDecoder.QuotesDecoder levels = quote.quotes();
         while (levels.hasNext()) {
@@ -78,28 +81,31 @@ public final class CommandReach {
         }
     }
 
-    private void clearForGroup(final Command command, final Account account) {
+    private void clearForGroup(final Command command, final int account) {
         for (int i = 0; i < command.tailWord(1); i++) {
             clearFor(account, OrderDraft.wrapGroupEntry(newOrder, command, i));
         }
     }
 
     /** Returns the order that a command names, or null if it is unknown or was overdue. */
-    private EngineOrder survivor(final Command command, final Account account, final long id, final int clientIdAt) {
-        final EngineOrder order = id != 0
+    private int survivor(final Command command, final int account, final long id, final int clientIdAt) {
+        final int order = id != 0
                 ? state.openOrders.get(account, id)
                 : state.openOrders.get(
-                        account, clientOrderId.read(command.bytes(), command.blockOffset() + clientIdAt));
-        return order == null || removal.remove(order) ? null : order;
+                        account,
+                        clientOrderId
+                                .read(command.bytes(), command.blockOffset() + clientIdAt)
+                                .hashFor(state.hashing, command.account()));
+        return order == NO_ORDER || removal.remove(order) ? NO_ORDER : order;
     }
 
-    private void clearFor(final Account account, final NewOrderDecoder order) {
+    private void clearFor(final int account, final NewOrderDecoder order) {
         final long anyPrice = OverdueRemoval.anyPrice(bookSide(order.side()));
         final long limit = order.orderType() == OrderType.MARKET ? anyPrice : order.price();
         clearUpTo(account, order.instrumentId(), order.side(), limit);
     }
 
-    private void clearUpTo(final Account account, final long instrumentId, final Side side, final long limit) {
+    private void clearUpTo(final int account, final long instrumentId, final Side side, final long limit) {
         final Instrument instrument = state.instruments.get(instrumentId);
         if (instrument != null && limit > 0 && (side == Side.BUY || side == Side.SELL)) {
             removal.clearTop(instrument, account, bookSide(side), limit);

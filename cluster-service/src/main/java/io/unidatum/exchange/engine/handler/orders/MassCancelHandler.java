@@ -1,11 +1,13 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.BulkCancellation;
 import io.unidatum.exchange.engine.matching.MassCancellation;
 import io.unidatum.exchange.engine.matching.OrderSides;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.AccountDetails;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -22,12 +24,14 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 public final class MassCancelHandler implements CommandHandler {
     private final MassCancelDecoder decoder = new MassCancelDecoder();
     private final ExchangeState state;
+    private final AccountDetails details;
     private final MassCancellation cancellation;
     private final BulkCancellation bulk;
 
     public MassCancelHandler(
             final ExchangeState state, final MassCancellation cancellation, final BulkCancellation bulk) {
         this.state = state;
+        this.details = state.details;
         this.cancellation = cancellation;
         this.bulk = bulk;
     }
@@ -38,8 +42,8 @@ public final class MassCancelHandler implements CommandHandler {
         final boolean isOperator = command.role() == Role.OPERATOR;
         final boolean isFirm = command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
         final boolean isAllAccounts = isOperator && !isFirm && command.account() == 0;
-        final Account account = state.accounts.get(command.account());
-        if (account == null && !isAllAccounts) {
+        final int account = state.accounts.get(command.account());
+        if (account == NO_ACCOUNT && !isAllAccounts) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
@@ -57,7 +61,7 @@ public final class MassCancelHandler implements CommandHandler {
             outcome.leavesQuantity = cancellation.cancel(account, instrument, sides, command.sparesAfter(), reason);
         }
         if (isFirm) {
-            for (final Account subAccount : account.subAccounts) {
+            for (final int subAccount : details.subAccounts(account)) {
                 outcome.leavesQuantity +=
                         cancellation.cancel(subAccount, instrument, sides, command.sparesAfter(), reason);
             }

@@ -1,6 +1,10 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.Prevention;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.OrderEvents;
@@ -8,14 +12,13 @@ import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.rules.CurrentRates;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.MakerProtection;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.Quotes;
 import io.unidatum.exchange.engine.state.SelfTrades;
@@ -37,10 +40,13 @@ public final class MassQuoteHandler implements CommandHandler {
     private final Outcome ignoredOutcome = new Outcome();
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
     private final JournalFramer framer;
     private final CurrentRates rates;
     private final QuoteRules rules;
-    private final OrderFactory orders;
+    private final OrderFactory factory;
     private final OrderAcceptance acceptance;
     private final OrderEvents events;
     private final OrderExecution execution;
@@ -48,15 +54,18 @@ public final class MassQuoteHandler implements CommandHandler {
     public MassQuoteHandler(
             final ExchangeState state,
             final JournalFramer framer,
-            final OrderFactory orders,
+            final OrderFactory factory,
             final OrderAcceptance acceptance,
             final OrderEvents events,
             final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
         this.framer = framer;
         this.rates = new CurrentRates(state);
-        this.rules = new QuoteRules(state, orders, levels);
-        this.orders = orders;
+        this.rules = new QuoteRules(state, factory, levels);
+        this.factory = factory;
         this.acceptance = acceptance;
         this.events = events;
         this.execution = execution;
@@ -69,8 +78,8 @@ public final class MassQuoteHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         final int flags = decoder.flags().getRaw();
@@ -94,7 +103,7 @@ public final class MassQuoteHandler implements CommandHandler {
     }
 
     private RejectReason quote(
-            final Account account,
+            final int account,
             final Instrument instrument,
             final int flags,
             final Command command,
@@ -110,7 +119,7 @@ public final class MassQuoteHandler implements CommandHandler {
             levels.clear();
         }
         if (levels.size() != 0) {
-            account.countOrder(command.now());
+            accounts.countOrder(account, command.now());
         }
         if ((flags & QuoteSummary.FLAGS) != 0) {
             outcome.quotes(state.nextOrderId, levels.keptLevels(), skipped, framer.lastSequence(), refusal);
@@ -124,8 +133,7 @@ public final class MassQuoteHandler implements CommandHandler {
     }
 
     /** Checks one or more levels, and pairs them with the quotes that they keep. */
-    private RejectReason check(
-            final Account account, final Instrument instrument, final int flags, final Command command) {
+    private RejectReason check(final int account, final Instrument instrument, final int flags, final Command command) {
         RejectReason reason = checkAccess(account, instrument, flags, command.now());
         if (reason != RejectReason.NONE) {
             return reason;
@@ -134,7 +142,7 @@ public final class MassQuoteHandler implements CommandHandler {
             return RejectReason.ORDER_TOO_SMALL;
         }
         final AccountPosition position = positionOf(account, instrument);
-        levels.match(position.quotes);
+        levels.match(orders, position.quotes);
         reason = rules.check(position);
         if (reason == RejectReason.NONE
                 && (flags & OrderFlag.POST_ONLY) != 0
@@ -145,14 +153,14 @@ public final class MassQuoteHandler implements CommandHandler {
     }
 
     /** Returns the position that has the account's quotes, which may then be changed. */
-    private AccountPosition positionOf(final Account account, final Instrument instrument) {
+    private AccountPosition positionOf(final int account, final Instrument instrument) {
         final AccountPosition position = state.positions.obtain(account, instrument);
         if (position.quotes == null) {
-            position.quotes = new Quotes();
+            position.obtainQuotes();
             state.positions.recount(position);
         }
         for (int i = 0; i < position.quotes.size(); i++) {
-            state.barrier.preserve(position.quotes.get(i));
+            state.barrier.preserveOrder(position.quotes.get(i));
         }
         return position;
     }
@@ -175,12 +183,11 @@ public final class MassQuoteHandler implements CommandHandler {
                 command);
     }
 
-    private RejectReason checkAccess(
-            final Account account, final Instrument instrument, final int flags, final long now) {
+    private RejectReason checkAccess(final int account, final Instrument instrument, final int flags, final long now) {
         if (state.retention.isOrderEntrySuspended()) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
-        if (account.isBlocked()) {
+        if (accounts.isBlocked(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (MakerProtection.isFrozen(state.positions.get(account, instrument), now)) {
@@ -202,14 +209,14 @@ public final class MassQuoteHandler implements CommandHandler {
             default:
                 break;
         }
-        return account.isWithinRate(now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
+        return accounts.isWithinRate(account, now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
     }
 
     private void cancelOthers(final Quotes present, final long sparesAfter) {
         int index = 0;
         while (index < present.size()) {
-            final EngineOrder order = present.get(index);
-            if (levels.lots(order) != 0 || order.acceptedTime > sparesAfter) {
+            final int order = present.get(index);
+            if (levels.lotsOf(order) != 0 || orders.acceptedTime(order) > sparesAfter) {
                 index++;
             } else {
                 execution.cancel(order, CancelReason.MASS_QUOTE, ignoredOutcome);
@@ -220,51 +227,46 @@ public final class MassQuoteHandler implements CommandHandler {
     /** Reduces quotes before any is increased, so that the released funds are available for the increases. */
     private void reduceKept(final Quotes present) {
         for (int i = 0; i < present.size(); i++) {
-            final EngineOrder order = present.get(i);
-            final long lots = levels.lots(order);
-            if (lots < order.leaves()) {
-                final long oldLots = order.leaves();
-                order.instrument.book.reduce(order, lots);
-                resize(order, lots - oldLots);
+            final int order = present.get(i);
+            final long lots = levels.lotsOf(order);
+            if (lots < orders.leaves(order)) {
+                final long oldLots = orders.leaves(order);
+                orders.instrument(order).book.reduce(order, lots);
+                rehold(order);
                 state.openQuantities.recount(order);
-                events.amended(order, order.price(), oldLots, oldLots, true);
+                events.amended(order, orders.price(order), oldLots, oldLots, true);
             }
         }
     }
 
     private void raiseKept(final Quotes present) {
         for (int i = 0; i < present.size(); i++) {
-            final EngineOrder order = present.get(i);
-            final long lots = levels.lots(order);
-            if (lots > order.leaves()) {
-                final long oldLots = order.leaves();
-                order.instrument.book.remove(order);
+            final int order = present.get(i);
+            final long lots = levels.lotsOf(order);
+            if (lots > orders.leaves(order)) {
+                final long oldLots = orders.leaves(order);
+                orders.instrument(order).book.remove(order);
                 rates.beforeResize(order, lots);
-                order.reopen(order.price(), lots);
-                resize(order, lots - oldLots);
-                events.amended(order, order.price(), oldLots, oldLots, false);
+                orders.reopen(order, orders.price(order), lots);
+                rehold(order);
+                events.amended(order, orders.price(order), oldLots, oldLots, false);
                 execution.execute(order, ignoredOutcome);
             }
         }
     }
 
-    /** Updates the total quantity and the hold after the open quantity has changed. */
-    private static void resize(final EngineOrder order, final long moreLots) {
-        order.quantityLots += moreLots;
-        final long hold = order.holdFor(order.price(), order.leaves());
-        order.account.hold(order.heldAsset(), hold - order.hold);
-        order.hold(hold);
+    /** Updates the hold after the open quantity has changed. */
+    private void rehold(final int order) {
+        funds.holdExactly(order, funds.holdFor(order, orders.price(order), orders.leaves(order)));
     }
 
     private void placeNew(
             final AccountPosition position, final int flags, final Prevention prevention, final Command command) {
         for (int i = 0; i < levels.size(); i++) {
-            if (levels.kept(i) == null) {
-                final EngineOrder order = levels.newOrder(i, position, orders);
-                order.special = true;
-                order.flags = flags;
-                order.prevention(prevention);
-                order.hold = order.holdFor(order.price(), order.leaves());
+            if (levels.kept(i) == NO_ORDER) {
+                final int order = levels.newOrder(i, position, factory);
+                orders.makeSpecial(order, flags, prevention);
+                orders.hold(order, funds.holdFor(order, orders.price(order), orders.leaves(order)));
                 acceptance.number(order, command, NO_CLIENT_ORDER_ID);
                 acceptance.announce(order);
                 execution.execute(order, ignoredOutcome);

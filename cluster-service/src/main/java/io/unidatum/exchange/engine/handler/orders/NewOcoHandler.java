@@ -1,6 +1,10 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
@@ -12,14 +16,16 @@ import io.unidatum.exchange.engine.rules.OrderListRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.SelfTrades;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
@@ -34,28 +40,40 @@ public final class NewOcoHandler implements CommandHandler {
     private final ClientOrderId limitId = new ClientOrderId();
     private final ClientOrderId stopId = new ClientOrderId();
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final RiskRules riskRules;
-    private final OrderFactory orders;
+    private final OrderFactory factory;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
+    private final OrderListRules listRules;
 
     public NewOcoHandler(
             final ExchangeState state,
-            final OrderFactory orders,
+            final OrderFactory factory,
             final OrderAcceptance acceptance,
             final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.riskRules = new RiskRules(state);
-        this.orders = orders;
+        this.factory = factory;
         this.acceptance = acceptance;
         this.execution = execution;
+        this.listRules = new OrderListRules(state);
     }
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
@@ -69,13 +87,15 @@ public final class NewOcoHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (account.isBlocked()) {
+        if (accounts.isBlocked(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        limitId.read(decoder.buffer(), decoder.offset() + NewOcoDecoder.clientOrderIdEncodingOffset());
-        stopId.read(decoder.buffer(), decoder.offset() + NewOcoDecoder.stopClientOrderIdEncodingOffset());
+        limitId.read(decoder.buffer(), decoder.offset() + NewOcoDecoder.clientOrderIdEncodingOffset())
+                .hashFor(state.hashing, command.account());
+        stopId.read(decoder.buffer(), decoder.offset() + NewOcoDecoder.stopClientOrderIdEncodingOffset())
+                .hashFor(state.hashing, command.account());
 
-        final EngineOrder limitLeg = create(
+        final int limitLeg = create(
                 account,
                 instrument,
                 OrderType.LIMIT,
@@ -84,57 +104,51 @@ public final class NewOcoHandler implements CommandHandler {
                 command);
         final OrderType stopType = decoder.stopLimitPrice() == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
         final int stopFlags = decoder.flags().getRaw() & ~OrderFlag.POST_ONLY;
-        final EngineOrder stopLeg = create(account, instrument, stopType, decoder.stopLimitPrice(), stopFlags, command);
-        stopLeg.stopTicks = instrument.ticks(decoder.stopPrice());
+        final int stopLeg = create(account, instrument, stopType, decoder.stopLimitPrice(), stopFlags, command);
+        terms.stopTicks(stopLeg, instrument.ticks(decoder.stopPrice()));
         RejectReason refusal = check(limitLeg, stopLeg, command.now());
         if (refusal == RejectReason.NONE) {
             refusal = acceptance.checkSpending(limitLeg, command);
         }
         if (refusal != RejectReason.NONE) {
-            state.orderPool.release(limitLeg);
-            state.orderPool.release(stopLeg);
+            orders.release(limitLeg);
+            orders.release(stopLeg);
             return refusal;
         }
-        account.countOrder(command.now());
+        accounts.countOrder(account, command.now());
         start(limitLeg, stopLeg, command, outcome);
         return RejectReason.NONE;
     }
 
-    private EngineOrder create(
-            final Account account,
+    private int create(
+            final int account,
             final Instrument instrument,
             final OrderType type,
             final long price,
             final int flags,
             final Command command) {
-        final EngineOrder order = orders.create(
+        final int order = factory.create(
                 account,
                 instrument,
-                decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL,
-                type,
-                decoder.timeInForce(),
+                (decoder.side() == Side.BUY ? BookSide.BUY : BookSide.SELL).ordinal(),
+                OrderKind.of(type, decoder.timeInForce()),
                 instrument.ticks(price),
                 instrument.lots(decoder.quantity()));
-        order.special = true;
-        order.flags = flags;
-        order.prevention(
-                order.has(OrderFlag.PERSISTENT)
-                        ? SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw()))
-                        : SelfTrades.prevention(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
-        order.guarded(order.has(OrderFlag.REDUCE_ONLY));
-        order.expireTime = OrderDraft.expireTime(decoder.timeInForce(), decoder.expireTime(), command.now());
+        orders.makeSpecial(order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), flags));
+        terms.expireTime(order, OrderDraft.expireTime(decoder.timeInForce(), decoder.expireTime(), command.now()));
         return order;
     }
 
-    private RejectReason check(final EngineOrder limitLeg, final EngineOrder stopLeg, final long now) {
-        final Account account = limitLeg.account;
-        final Instrument instrument = limitLeg.instrument;
-        final boolean postOnly = limitLeg.has(OrderFlag.POST_ONLY);
+    private RejectReason check(final int limitLeg, final int stopLeg, final long now) {
+        final int account = orders.account(limitLeg);
+        final Instrument instrument = orders.instrument(limitLeg);
+        final boolean postOnly = orders.has(limitLeg, OrderFlag.POST_ONLY);
         RejectReason reason = RejectReason.NONE;
         if (instrument.isRestricted) {
-            reason = MarketAccess.checkNew(instrument, false, true, postOnly, limitLeg.side(), limitLeg.price());
+            reason = MarketAccess.checkNew(
+                    instrument, false, true, postOnly, orders.side(limitLeg), orders.price(limitLeg));
         }
-        if (reason == RejectReason.NONE && !account.isWithinRate(now)) {
+        if (reason == RejectReason.NONE && !accounts.isWithinRate(account, now)) {
             reason = RejectReason.RATE_LIMITED;
         }
         if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(limitLeg, stopLeg)) {
@@ -146,41 +160,43 @@ public final class NewOcoHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (postOnly && MarketAccess.wouldTake(instrument, limitLeg.side(), limitLeg.price())) {
+        if (postOnly && MarketAccess.wouldTake(instrument, orders.side(limitLeg), orders.price(limitLeg))) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
-        if (stopLeg.wouldTriggerAt(stopLeg.stopTicks)) {
+        if (terms.wouldTriggerAt(stopLeg, terms.stopTicks(stopLeg))) {
             return RejectReason.WOULD_TRIGGER;
         }
-        if (limitLeg.has(OrderFlag.REDUCE_ONLY) && ReduceOnly.allowedLots(state.positions, limitLeg) == 0) {
+        if (orders.has(limitLeg, OrderFlag.REDUCE_ONLY) && ReduceOnly.allowedLots(state, limitLeg) == 0) {
             return RejectReason.NO_POSITION_TO_REDUCE;
         }
         return checkCover(limitLeg, stopLeg);
     }
 
-    private static boolean isTooSmall(final EngineOrder limitLeg, final EngineOrder stopLeg) {
-        return limitLeg.instrument.isTooSmall(limitLeg.price(), limitLeg.quantityLots)
-                || !stopLeg.isMarket() && stopLeg.instrument.isTooSmall(stopLeg.price(), stopLeg.quantityLots);
+    private boolean isTooSmall(final int limitLeg, final int stopLeg) {
+        return orders.instrument(limitLeg).isTooSmall(orders.price(limitLeg), orders.quantityLots(limitLeg))
+                || !orders.isMarket(stopLeg)
+                        && orders.instrument(stopLeg).isTooSmall(orders.price(stopLeg), orders.quantityLots(stopLeg));
     }
 
-    private RejectReason checkRoom(final Account account, final Instrument instrument) {
-        if (state.openOrders.get(account, limitId) != null
-                || state.openOrders.get(account, stopId) != null
+    private RejectReason checkRoom(final int account, final Instrument instrument) {
+        if (state.openOrders.get(account, limitId) != NO_ORDER
+                || state.openOrders.get(account, stopId) != NO_ORDER
                 || !limitId.isEmpty() && limitId.matches(stopId)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         return state.capacity.checkOrders(account, instrument, 2);
     }
 
-    private RejectReason checkCover(final EngineOrder limitLeg, final EngineOrder stopLeg) {
-        if (stopLeg.isMarket()) {
-            final long ticks = ProtectionPrice.ticks(stopLeg.instrument, stopLeg.side(), stopLeg.stopTicks);
+    private RejectReason checkCover(final int limitLeg, final int stopLeg) {
+        if (orders.isMarket(stopLeg)) {
+            final long ticks =
+                    ProtectionPrice.ticks(orders.instrument(stopLeg), orders.side(stopLeg), terms.stopTicks(stopLeg));
             if (ticks == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
-            stopLeg.reopen(ticks, stopLeg.leaves());
+            orders.reopen(stopLeg, ticks, orders.leaves(stopLeg));
         }
-        if (!OrderListRules.staysFunded(stopLeg, stopLeg.price(), limitLeg.price())) {
+        if (!listRules.staysFunded(stopLeg, orders.price(stopLeg), orders.price(limitLeg))) {
             return RejectReason.INVALID_OCO;
         }
         RejectReason reason = riskRules.check(limitLeg, 0);
@@ -190,26 +206,26 @@ public final class NewOcoHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final long limitNeed = limitLeg.holdFor(limitLeg.price(), limitLeg.leaves());
-        final long stopNeed = stopLeg.holdFor(stopLeg.price(), stopLeg.leaves());
+        final long limitNeed = funds.holdFor(limitLeg, orders.price(limitLeg), orders.leaves(limitLeg));
+        final long stopNeed = funds.holdFor(stopLeg, orders.price(stopLeg), orders.leaves(stopLeg));
         if (limitNeed == Money.OVERFLOW || stopNeed == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        limitLeg.hold = Math.max(limitNeed, stopNeed);
-        stopLeg.hold = 0;
-        if (limitLeg.account.available(limitLeg.heldAsset()) < limitLeg.hold) {
+        orders.hold(limitLeg, Math.max(limitNeed, stopNeed));
+        orders.hold(stopLeg, 0);
+        if (balances.available(orders.account(limitLeg), orders.heldAsset(limitLeg)) < orders.hold(limitLeg)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        final long lots = stopLeg.mayRest ? Money.add(limitLeg.leaves(), stopLeg.leaves()) : limitLeg.leaves();
-        return lots != Money.OVERFLOW && limitLeg.instrument.hasRoomFor(limitLeg, lots)
+        final long lots = orders.mayRest(stopLeg)
+                ? Money.add(orders.leaves(limitLeg), orders.leaves(stopLeg))
+                : orders.leaves(limitLeg);
+        return lots != Money.OVERFLOW && orders.instrument(limitLeg).hasRoomFor(limitLeg, lots)
                 ? RejectReason.NONE
                 : RejectReason.QUANTITY_TOO_LARGE;
     }
 
-    private void start(
-            final EngineOrder limitLeg, final EngineOrder stopLeg, final Command command, final Outcome outcome) {
-        limitLeg.linked = stopLeg;
-        stopLeg.linked = limitLeg;
+    private void start(final int limitLeg, final int stopLeg, final Command command, final Outcome outcome) {
+        terms.link(limitLeg, stopLeg);
         acceptance.number(limitLeg, command, limitId);
         acceptance.number(stopLeg, command, stopId);
         acceptance.announce(limitLeg);

@@ -1,16 +1,20 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -25,16 +29,24 @@ public final class NewOrderHandler implements CommandHandler {
     final OrderDraft draft;
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
 
     public NewOrderHandler(
             final ExchangeState state,
-            final OrderFactory orders,
+            final OrderFactory factory,
             final OrderAcceptance acceptance,
             final OrderExecution execution) {
         this.state = state;
-        this.draft = new OrderDraft(state, orders);
+        this.orders = state.orders;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
+        this.draft = new OrderDraft(state, factory);
         this.acceptance = acceptance;
         this.execution = execution;
     }
@@ -46,16 +58,16 @@ public final class NewOrderHandler implements CommandHandler {
                 command.blockOffset(),
                 command.blockLength(),
                 command.version(NewOrderDecoder.BLOCK_LENGTH));
-        final Account account = state.accounts.customer(command.account());
+        final int account = state.accounts.customer(command.account());
         final Instrument instrument = state.instruments.get(Integer.toUnsignedLong(LittleEndian.getInt(
                 command.bytes(), command.blockOffset() + NewOrderDecoder.instrumentIdEncodingOffset())));
         final RejectReason reason = checkForm(command, account, instrument);
-        return reason == RejectReason.NONE ? place(command, account, instrument, null, outcome) : reason;
+        return reason == RejectReason.NONE ? place(command, account, instrument, NO_ORDER, outcome) : reason;
     }
 
     /** Validates the draft's fields. The account and the instrument are null if they are unknown. */
-    RejectReason checkForm(final Command command, final Account account, final Instrument instrument) {
-        if (account == null) {
+    RejectReason checkForm(final Command command, final int account, final Instrument instrument) {
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
@@ -74,15 +86,15 @@ public final class NewOrderHandler implements CommandHandler {
      */
     RejectReason place(
             final Command command,
-            final Account account,
+            final int account,
             final Instrument instrument,
-            final EngineOrder replaced,
+            final int replaced,
             final Outcome outcome) {
-        if (account.isBlocked()) {
+        if (accounts.isBlocked(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
 
-        final EngineOrder order = draft.create(account, instrument, command.now());
+        final int order = draft.create(account, instrument, command.now());
         RejectReason reason = draft.check(order, command);
         if (reason == RejectReason.NONE) {
             reason = checkCover(order);
@@ -91,41 +103,43 @@ public final class NewOrderHandler implements CommandHandler {
             reason = checkSpending(order, command);
         }
         if (reason != RejectReason.NONE || command.isTest()) {
-            outcome.tested.set(order, 0);
-            state.orderPool.release(order);
+            outcome.tested.set(orders, order, 0);
+            orders.release(order);
             return reason;
         }
-        if (replaced != null) {
+        if (replaced != NO_ORDER) {
             execution.cancel(replaced, CancelReason.USER, null);
             execution.exits().catchUp(outcome);
         }
-        account.countOrder(command.now());
+        accounts.countOrder(account, command.now());
         acceptance.number(order, command, draft.clientOrderId);
         acceptance.announce(order);
         execution.begin(order, outcome);
         return RejectReason.NONE;
     }
 
-    private RejectReason checkCover(final EngineOrder order) {
-        order.hold = order.firstHold();
-        if (order.hold == Money.OVERFLOW) {
+    private RejectReason checkCover(final int order) {
+        orders.hold(order, funds.firstHold(order));
+        if (orders.hold(order) == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final Asset asset = order.heldAsset();
+        final Asset asset = orders.heldAsset(order);
         final boolean replaces = draft.replaced.count() != 0;
-        if (order.account.available(asset) < order.hold - (replaces ? draft.replaced.released(asset) : 0)) {
+        if (balances.available(orders.account(order), asset)
+                < orders.hold(order) - (replaces ? draft.replaced.released(asset) : 0)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        final long moreLots = order.leaves() - (replaces ? draft.replaced.lotsToRest(order.side()) : 0);
-        return order.mayRest && !order.instrument.hasRoomFor(order, moreLots)
+        final long moreLots = orders.leaves(order) - (replaces ? draft.replaced.lotsToRest(orders.side(order)) : 0);
+        return orders.mayRest(order) && !orders.instrument(order).hasRoomFor(order, moreLots)
                 ? RejectReason.QUANTITY_TOO_LARGE
                 : RejectReason.NONE;
     }
 
-    private RejectReason checkSpending(final EngineOrder order, final Command command) {
+    private RejectReason checkSpending(final int order, final Command command) {
         final KeySpendingLimit spendingLimit = acceptance.spendingLimitOf(order, command);
         return spendingLimit == null
-                        || order.hold - draft.replaced.released(spendingLimit) <= spendingLimit.remaining(command.now())
+                        || orders.hold(order) - draft.replaced.released(spendingLimit)
+                                <= spendingLimit.remaining(command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }

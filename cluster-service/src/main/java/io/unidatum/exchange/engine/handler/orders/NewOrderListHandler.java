@@ -1,21 +1,27 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.base.Ascii;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.rules.OrderListRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
@@ -27,23 +33,31 @@ public final class NewOrderListHandler implements CommandHandler {
     private static final int MAX_ORDERS = 3;
 
     private final NewOrderListDecoder decoder = new NewOrderListDecoder();
+    private final ClientOrderId clientListId = new ClientOrderId();
     private final OrderDraft[] drafts = new OrderDraft[MAX_ORDERS];
-    private final EngineOrder[] orders = new EngineOrder[MAX_ORDERS];
+    private final int[] members = new int[MAX_ORDERS];
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
+    private final OrderListRules listRules;
 
     private ListType type;
     private int size;
 
     /** The entry order; null in an OCO list. */
-    private EngineOrder entry;
+    private int entry;
 
     /** The first order other than the entry. It also carries the stop's hold. */
-    private EngineOrder lead;
+    private int lead;
 
     /** The stop leg; null if the list has no OCO pair. */
-    private EngineOrder stop;
+    private int stop;
 
     public NewOrderListHandler(
             final ExchangeState state,
@@ -51,16 +65,23 @@ public final class NewOrderListHandler implements CommandHandler {
             final OrderAcceptance acceptance,
             final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.acceptance = acceptance;
         this.execution = execution;
+        this.listRules = new OrderListRules(state);
         Arrays.setAll(drafts, index -> new OrderDraft(state, factory));
     }
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
-        if (account == null) {
+        final int account = state.accounts.customer(command.account());
+        if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
         if (state.retention.isOrderEntrySuspended()) {
@@ -70,7 +91,7 @@ public final class NewOrderListHandler implements CommandHandler {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (account.isBlocked()) {
+        if (accounts.isBlocked(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         create(account, command.now());
@@ -78,9 +99,9 @@ public final class NewOrderListHandler implements CommandHandler {
         if (reason == RejectReason.NONE && !command.isTest()) {
             start(command, outcome);
         } else {
-            outcome.tested.set(orders[0], entry == null ? 0 : lead.hold);
+            outcome.tested.set(orders, members[0], entry == NO_ORDER ? 0 : orders.hold(lead));
             for (int i = 0; i < size; i++) {
-                state.orderPool.release(orders[i]);
+                orders.release(members[i]);
             }
         }
         return reason;
@@ -112,35 +133,35 @@ public final class NewOrderListHandler implements CommandHandler {
         return reason;
     }
 
-    private void create(final Account account, final long now) {
+    private void create(final int account, final long now) {
         final Instrument instrument = state.instruments.get(drafts[0].decoder.instrumentId());
+        clientListId.read(decoder.buffer(), nameOffset());
         for (int i = 0; i < size; i++) {
-            orders[i] = drafts[i].create(account, instrument, now);
-            state.orderPool.enlist(orders[i], type, size).clientListId.read(decoder.buffer(), nameOffset());
+            members[i] = drafts[i].create(account, instrument, now);
+            lists.enlist(members[i], type, size, clientListId);
         }
         final int first = type == ListType.OCO ? 0 : 1;
-        entry = first == 0 ? null : orders[0];
-        lead = orders[first];
-        stop = first + 1 < size ? orders[first + 1] : null;
+        entry = first == 0 ? NO_ORDER : members[0];
+        lead = members[first];
+        stop = first + 1 < size ? members[first + 1] : NO_ORDER;
     }
 
     private RejectReason check(final Command command) {
-        if (stop != null && !OrderListRules.isPair(lead, stop)
-                || entry != null
-                        && !(OrderListRules.mayBePending(lead) && OrderListRules.mayBePending(orders[size - 1]))) {
+        if (stop != NO_ORDER && !listRules.isPair(lead, stop)
+                || entry != NO_ORDER && !(listRules.mayBePending(lead) && listRules.mayBePending(members[size - 1]))) {
             return RejectReason.UNSUPPORTED;
         }
-        if (entry != null && entry.has(OrderFlag.PERSISTENT)) {
+        if (entry != NO_ORDER && orders.has(entry, OrderFlag.PERSISTENT)) {
             return RejectReason.UNSUPPORTED;
         }
-        RejectReason reason = drafts[0].check(orders[0], command);
+        RejectReason reason = drafts[0].check(members[0], command);
         for (int i = 1; i < size && reason == RejectReason.NONE; i++) {
-            reason = entry == null ? drafts[i].check(stop, command) : checkExit(i);
+            reason = entry == NO_ORDER ? drafts[i].check(stop, command) : checkExit(i);
         }
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (stop != null && !OrderListRules.areApart(lead, stop)) {
+        if (stop != NO_ORDER && !listRules.areApart(lead, stop)) {
             return RejectReason.INVALID_OCO;
         }
         reason = checkRoom();
@@ -148,13 +169,13 @@ public final class NewOrderListHandler implements CommandHandler {
     }
 
     private RejectReason checkExit(final int index) {
-        final EngineOrder exit = orders[index];
+        final int exit = members[index];
         if (type == ListType.BRACKET) {
-            if (!OrderListRules.isExitOf(exit, entry)) {
+            if (!listRules.isExitOf(exit, entry)) {
                 return RejectReason.INVALID_EXIT;
             }
-            exit.quantityLots = entry.quantityLots;
-            exit.reopen(exit.price(), entry.quantityLots);
+
+            orders.reopen(exit, orders.price(exit), orders.quantityLots(entry));
         }
         return drafts[index].checkPending(exit, entry);
     }
@@ -168,42 +189,44 @@ public final class NewOrderListHandler implements CommandHandler {
             if (!id.isEmpty() && id.matches(drafts[(i + 1) % size].clientOrderId)) {
                 return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
             }
-            final long lots = orders[i].mayRest ? orders[i].leaves() : 0;
-            buyLots = Money.add(buyLots, orders[i].isBuy() ? lots : 0);
-            sellLots = Money.add(sellLots, orders[i].isBuy() ? 0 : lots);
+            final long lots = orders.mayRest(members[i]) ? orders.leaves(members[i]) : 0;
+            buyLots = Money.add(buyLots, orders.isBuy(members[i]) ? lots : 0);
+            sellLots = Money.add(sellLots, orders.isBuy(members[i]) ? 0 : lots);
         }
-        final RejectReason room = state.capacity.checkOrders(lead.account, lead.instrument, size);
+        final RejectReason room = state.capacity.checkOrders(orders.account(lead), orders.instrument(lead), size);
         if (room != RejectReason.NONE) {
             return room;
         }
         final boolean fits = buyLots != Money.OVERFLOW
                 && sellLots != Money.OVERFLOW
-                && lead.instrument.hasRoomFor(BookSide.BUY, buyLots)
-                && lead.instrument.hasRoomFor(BookSide.SELL, sellLots);
+                && orders.instrument(lead).hasRoomFor(BookSide.BUY, buyLots)
+                && orders.instrument(lead).hasRoomFor(BookSide.SELL, sellLots);
         return fits ? RejectReason.NONE : RejectReason.QUANTITY_TOO_LARGE;
     }
 
     private RejectReason checkCover(final Command command) {
         for (int i = 0; i < size; i++) {
-            orders[i].hold = orders[i].firstHold();
-            if (orders[i].hold == Money.OVERFLOW) {
+            orders.hold(members[i], funds.firstHold(members[i]));
+            if (orders.hold(members[i]) == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
         }
-        if (stop != null) {
-            lead.hold = Math.max(lead.hold, stop.hold);
-            stop.hold = 0;
+        if (stop != NO_ORDER) {
+            orders.hold(lead, Math.max(orders.hold(lead), orders.hold(stop)));
+            orders.hold(stop, 0);
         }
         if (isPaidByEntry()) {
-            lead.hold = 0;
+            orders.hold(lead, 0);
         }
-        final long first = entry == null ? 0 : entry.hold;
+        final long first = entry == NO_ORDER ? 0 : orders.hold(entry);
         // If the entry and the exits hold the same asset, the balance must also cover the sum of their holds.
-        final long second = entry != null && entry.side() == lead.side() ? Money.add(first, lead.hold) : lead.hold;
-        final EngineOrder head = orders[0];
+        final long second = entry != NO_ORDER && orders.side(entry) == orders.side(lead)
+                ? Money.add(first, orders.hold(lead))
+                : orders.hold(lead);
+        final int head = members[0];
         if (second == Money.OVERFLOW
-                || head.account.available(head.heldAsset()) < first
-                || lead.account.available(lead.heldAsset()) < second) {
+                || balances.available(orders.account(head), orders.heldAsset(head)) < first
+                || balances.available(orders.account(lead), orders.heldAsset(lead)) < second) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         return KeySpendingLimit.covers(acceptance.spendingLimitOf(head, command), first, command.now())
@@ -214,39 +237,41 @@ public final class NewOrderListHandler implements CommandHandler {
 
     /** Whether the exits sell no more than the entry buys. Then they need no funds or spending limit. */
     private boolean isPaidByEntry() {
-        return entry != null && entry.isBuy() && !lead.isBuy() && lead.quantityLots <= entry.quantityLots;
+        return entry != NO_ORDER
+                && orders.isBuy(entry)
+                && !orders.isBuy(lead)
+                && orders.quantityLots(lead) <= orders.quantityLots(entry);
     }
 
     private void start(final Command command, final Outcome outcome) {
-        lead.account.countOrder(command.now());
-        if (stop != null) {
-            lead.linked = stop;
-            stop.linked = lead;
+        accounts.countOrder(orders.account(lead), command.now());
+        if (stop != NO_ORDER) {
+            terms.link(lead, stop);
         }
         for (int i = 0; i < size; i++) {
-            acceptance.identify(orders[i], command, drafts[i].clientOrderId);
-            orders[i].list.listId = orders[0].id;
-            if (entry != null && i > 0) {
-                orders[i].flags |= OrderFlag.PENDING;
+            acceptance.identify(members[i], command, drafts[i].clientOrderId);
+            lists.listId(members[i], orders.id(members[0]));
+            if (entry != NO_ORDER && i > 0) {
+                orders.addFlags(members[i], OrderFlag.PENDING);
             }
             if (i == 0 || !isPaidByEntry()) {
-                acceptance.charge(orders[i], command);
+                acceptance.charge(members[i], command);
             } else if (state.recordsExemptKeys()) {
-                orders[i].list.exemptKey = command.actor();
+                lists.exemptKey(members[i], command.actor());
             }
         }
         for (int i = 0; i < size; i++) {
-            acceptance.announce(orders[i]);
+            acceptance.announce(members[i]);
         }
-        if (entry == null) {
+        if (entry == NO_ORDER) {
             execution.beginPair(lead, stop, outcome);
             return;
         }
-        entry.list.exit = lead;
-        lead.list.entry = entry;
-        lead.list.promisedLots = isPaidByEntry() ? 0 : lead.quantityLots;
+        lists.exit(entry, lead);
+        lists.entry(lead, entry);
+        lists.promisedLots(lead, isPaidByEntry() ? 0 : orders.quantityLots(lead));
         for (int i = 1; i < size; i++) {
-            execution.startPending(orders[i]);
+            execution.startPending(members[i]);
         }
         execution.begin(entry, outcome);
     }

@@ -1,60 +1,66 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.OrderEvents;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Accepts validated orders: assigns their ids, places their holds and writes the acceptance events. */
 public final class OrderAcceptance {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderFunds funds;
+    private final Balances balances;
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
 
     public OrderAcceptance(
             final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
         this.state = state;
+        this.orders = state.orders;
+        this.funds = state.funds;
+        this.balances = state.balances;
         this.events = events;
         this.specialEvents = specialEvents;
     }
 
     /** Returns the spending limit that the command's order would be charged to, or null if there is none. */
-    KeySpendingLimit spendingLimitOf(final EngineOrder order, final Command command) {
-        return state.spendingLimits.of(order.account, command.actor(), order.heldAsset());
+    KeySpendingLimit spendingLimitOf(final int order, final Command command) {
+        return state.spendingLimits.of(orders.account(order), command.actor(), orders.heldAsset(order));
     }
 
     /** Checks the order's hold against the spending limit of the command's API key. */
-    RejectReason checkSpending(final EngineOrder order, final Command command) {
-        return KeySpendingLimit.covers(spendingLimitOf(order, command), order.hold, command.now())
+    RejectReason checkSpending(final int order, final Command command) {
+        return KeySpendingLimit.covers(spendingLimitOf(order, command), orders.hold(order), command.now())
                 ? RejectReason.NONE
                 : RejectReason.SPENDING_LIMIT;
     }
 
     /** Gives an order its id, time, connection and spending limit. */
-    void number(final EngineOrder order, final Command command, final ClientOrderId clientOrderId) {
+    void number(final int order, final Command command, final ClientOrderId clientOrderId) {
         identify(order, command, clientOrderId);
         charge(order, command);
     }
 
     /** Gives an order its id, time and connection. */
-    void identify(final EngineOrder order, final Command command, final ClientOrderId clientOrderId) {
-        order.id = state.nextOrderId++;
-        order.acceptedTime = command.now();
+    void identify(final int order, final Command command, final ClientOrderId clientOrderId) {
+        orders.identify(order, state.nextOrderId++, clientOrderId, command.now());
         state.connections.assign(order, command.connectionId());
-        clientOrderId.copyTo(order, state.hashing);
     }
 
     /** Charges an order to the spending limit of the command's API key. */
-    void charge(final EngineOrder order, final Command command) {
-        order.chargeTo(spendingLimitOf(order, command));
+    void charge(final int order, final Command command) {
+        funds.chargeTo(order, spendingLimitOf(order, command));
     }
 
     /** Gives a quote that a mass quote keeps the spending limit and the connection that a new one would get. */
-    void takeOver(final EngineOrder quote, final Command command) {
+    void takeOver(final int quote, final Command command) {
         charge(quote, command);
         if (state.movesOrdersToLatestConnection()) {
             state.connections.assign(quote, command.connectionId());
@@ -62,10 +68,10 @@ public final class OrderAcceptance {
     }
 
     /** Places the order's hold and writes its acceptance events. */
-    void announce(final EngineOrder order) {
-        order.account.hold(order.heldAsset(), order.hold);
+    void announce(final int order) {
+        balances.hold(orders.account(order), orders.heldAsset(order), orders.hold(order));
         events.accepted(order);
-        if (order.special) {
+        if (orders.isSpecial(order)) {
             specialEvents.terms(order);
         }
     }

@@ -1,8 +1,10 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 
 import io.unidatum.exchange.book.PriceLevel;
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
@@ -12,13 +14,15 @@ import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.MakerProtection;
+import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.engine.state.TrailingStops;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;
@@ -38,11 +42,16 @@ final class OrderDraft {
     final ClientOrderId clientOrderId = new ClientOrderId();
 
     /** The orders that the checks treat as cancelled. */
-    final ReplacedOrders replaced = new ReplacedOrders();
+    final ReplacedOrders replaced;
 
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final AccountRegistry accounts;
     private final RiskRules riskRules;
-    private final OrderFactory orders;
+    private final QuoteAmount quoteAmount;
+    private final OrderFactory factory;
     /** The fields that every order needs, which {@link #checkForm} decodes once. */
     private int codes;
 
@@ -50,10 +59,16 @@ final class OrderDraft {
     private long quantity;
     private boolean plainLimit;
 
-    OrderDraft(final ExchangeState state, final OrderFactory orders) {
+    OrderDraft(final ExchangeState state, final OrderFactory factory) {
         this.state = state;
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.accounts = state.accounts;
         this.riskRules = new RiskRules(state);
-        this.orders = orders;
+        this.factory = factory;
+        this.replaced = new ReplacedOrders(state);
+        this.quoteAmount = new QuoteAmount(state, replaced);
     }
 
     /** Points the decoder at an order of a command's group, which is a NewOrder without its header. */
@@ -98,14 +113,16 @@ final class OrderDraft {
         return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, price) : reason;
     }
 
-    /** Creates the order from validated fields. The caller must release it to the pool if it is rejected. */
-    EngineOrder create(final Account account, final Instrument instrument, final long now) {
-        final EngineOrder order = orders.create(
+    /** Creates the order from validated fields. The caller must release it if it is rejected. */
+    int create(final int account, final Instrument instrument, final long now) {
+        clientOrderId.hashFor(state.hashing, accounts.id(account));
+        final int order = factory.create(
                 account,
                 instrument,
-                NewOrderRules.side(codes),
-                plainLimit ? OrderType.LIMIT : decoder.orderType(),
-                plainLimit ? NewOrderRules.plainTimeInForce(codes) : decoder.timeInForce(),
+                NewOrderRules.side(codes).ordinal(),
+                plainLimit
+                        ? OrderKind.of(OrderType.LIMIT, NewOrderRules.plainTimeInForce(codes))
+                        : OrderKind.of(decoder.orderType(), decoder.timeInForce()),
                 instrument.ticks(price),
                 instrument.lots(quantity));
         if (!plainLimit && !NewOrderRules.isPlain(decoder)) {
@@ -115,64 +132,72 @@ final class OrderDraft {
     }
 
     /** Checks an order that is to enter the market now, and gives it a price and quantity if it has none. */
-    RejectReason check(final EngineOrder order, final Command command) {
-        final Account account = order.account;
-        final Instrument instrument = order.instrument;
+    RejectReason check(final int order, final Command command) {
+        final int account = orders.account(order);
+        final Instrument instrument = orders.instrument(order);
         RejectReason reason = RejectReason.NONE;
         if (instrument.isRestricted) {
-            reason = MarketAccess.checkNew(order, replaced.bestFor(order));
+            reason = MarketAccess.checkNew(orders, order, replaced.bestFor(order));
         }
-        if (reason == RejectReason.NONE && !account.isWithinRate(command.now()) && !command.isTest()) {
+        if (reason == RejectReason.NONE && !accounts.isWithinRate(account, command.now()) && !command.isTest()) {
             reason = RejectReason.RATE_LIMITED;
         }
-        if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(order, order.price())) {
+        if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(order, orders.price(order))) {
             reason = RejectReason.ORDER_TOO_SMALL;
         }
         if (reason == RejectReason.NONE) {
             reason = checkRoom(order);
         }
-        if (reason == RejectReason.NONE && !order.isLimit()) {
+        if (reason == RejectReason.NONE && !orders.isLimit(order)) {
             reason = findPrice(order, command.isTest());
         }
-        if (reason == RejectReason.NONE && order.flags != 0) {
+        if (reason == RejectReason.NONE && orders.flags(order) != 0) {
             reason = checkFlags(order);
         }
 
-        return reason == RejectReason.NONE && account.limited
-                ? riskRules.check(order, replaced.countedLots(order.side()))
+        return reason == RejectReason.NONE && accounts.isLimited(account)
+                ? riskRules.check(order, replaced.countedLots(orders.side(order)))
                 : reason;
     }
 
     /** Checks an exit that will wait for its entry, using the entry's price in place of the market price. */
-    RejectReason checkPending(final EngineOrder order, final EngineOrder entry) {
-        if (isTooSmall(order, order.price())) {
+    RejectReason checkPending(final int order, final int entry) {
+        if (isTooSmall(order, orders.price(order))) {
             return RejectReason.ORDER_TOO_SMALL;
         }
-        if (state.openOrders.get(order.account, clientOrderId) != null) {
+        if (state.openOrders.get(orders.account(order), clientOrderId) != NO_ORDER) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        if (state.checksExitsAgainstEntryPrice() && order.wouldTriggerAt(order.stopTicks, immediateTicks(entry))) {
+        if (state.checksExitsAgainstEntryPrice()
+                && terms.wouldTriggerAt(order, terms.stopTicks(order), immediateTicks(entry))) {
             return RejectReason.WOULD_TRIGGER;
         }
-        if (state.hasStopLossPrevention() && OrderTypes.stopsLoss(order.type())) {
-            order.prevention(SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
+        if (state.hasStopLossPrevention() && OrderTypes.stopsLoss(orders.type(order))) {
+            orders.prevention(order, SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
         }
-        if (order.isMarket()) {
+        if (orders.isMarket(order)) {
             final long ticks = ProtectionPrice.ticks(
-                    order.instrument, order.side(), order.isConditional() ? order.stopTicks : entry.price());
+                    orders.instrument(order),
+                    orders.side(order),
+                    orders.isConditional(order) ? terms.stopTicks(order) : orders.price(entry));
             if (ticks == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
-            order.reopen(ticks, order.leaves());
+            orders.reopen(order, ticks, orders.leaves(order));
         }
-        final long openLots = Money.addSaturating(order.leaves(), order.side() == entry.side() ? entry.leaves() : 0);
-        return riskRules.checkAmended(order, order.price(), order.leaves(), openLots);
+        final long openLots = Money.addSaturating(
+                orders.leaves(order), orders.side(order) == orders.side(entry) ? orders.leaves(entry) : 0);
+        return riskRules.checkAmended(order, orders.price(order), orders.leaves(order), openLots);
     }
 
     /** The price of an entry's first trade if it trades on arrival, otherwise 0. */
-    private static long immediateTicks(final EngineOrder entry) {
-        return !entry.isConditional() && MarketAccess.wouldTake(entry.instrument, entry.side(), entry.price())
-                ? entry.instrument.book.best(entry.side().opposite()).price()
+    private long immediateTicks(final int entry) {
+        return !orders.isConditional(entry)
+                        && MarketAccess.wouldTake(orders.instrument(entry), orders.side(entry), orders.price(entry))
+                ? orders.instrument(entry)
+                        .book
+                        .best(orders.side(entry).opposite())
+                        .price()
                 : 0;
     }
 
@@ -193,20 +218,15 @@ final class OrderDraft {
         return reason == RejectReason.NONE ? NewOrderRules.checkPrices(decoder, instrument, now) : reason;
     }
 
-    private void addTerms(final EngineOrder order, final long now) {
-        order.special = true;
-        order.flags = decoder.flags().getRaw();
-        order.prevention(
-                order.has(OrderFlag.PERSISTENT)
-                        ? SelfTrades.ofStopLoss(SelfTrades.chosen(decoder.selfTradePreventionRaw()))
-                        : SelfTrades.prevention(SelfTrades.chosen(decoder.selfTradePreventionRaw())));
-        order.guarded(order.has(OrderFlag.REDUCE_ONLY));
-        order.iceberg(order.instrument.lots(decoder.displayQuantity()));
-        order.stopTicks = order.instrument.ticks(decoder.stopPrice());
-        order.quoteAmount = decoder.quoteAmount();
-        order.trailingOffset = NewOrderRules.trailingOffset(decoder);
-        order.trailingRate = NewOrderRules.trailingRate(decoder);
-        order.expireTime = expireTime(order.timeInForce(), decoder.expireTime(), now);
+    private void addTerms(final int order, final long now) {
+        final int flags = decoder.flags().getRaw();
+        orders.makeSpecial(order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), flags));
+        orders.iceberg(order, orders.instrument(order).lots(decoder.displayQuantity()));
+        terms.stopTicks(order, orders.instrument(order).ticks(decoder.stopPrice()));
+        terms.quoteAmount(order, decoder.quoteAmount());
+        terms.trailingOffset(order, NewOrderRules.trailingOffset(decoder));
+        terms.trailingRate(order, NewOrderRules.trailingRate(decoder));
+        terms.expireTime(order, expireTime(orders.timeInForce(order), decoder.expireTime(), now));
     }
 
     /** The cluster time, in ns, at which an order expires by its time in force; 0 if it does not. */
@@ -215,38 +235,39 @@ final class OrderDraft {
     }
 
     /** Whether the order is below the minimum notional at a price. A price of 0 means unknown, and passes. */
-    private static boolean isTooSmall(final EngineOrder order, final long ticks) {
-        return order.isByAmount()
-                ? order.quoteAmount < ProtocolLimits.MIN_NOTIONAL
-                : ticks != 0 && order.instrument.isTooSmall(ticks, order.quantityLots);
+    private boolean isTooSmall(final int order, final long ticks) {
+        return terms.isByAmount(order)
+                ? terms.quoteAmount(order) < ProtocolLimits.MIN_NOTIONAL
+                : ticks != 0 && orders.instrument(order).isTooSmall(ticks, orders.quantityLots(order));
     }
 
-    private RejectReason checkRoom(final EngineOrder order) {
-        final EngineOrder duplicate = state.openOrders.get(order.account, clientOrderId);
-        if (duplicate != null && !replaced.contains(duplicate)) {
+    private RejectReason checkRoom(final int order) {
+        final int duplicate = state.openOrders.get(orders.account(order), clientOrderId);
+        if (duplicate != NO_ORDER && !replaced.contains(duplicate)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        if (!order.mayRest && !order.isConditional()) {
+        if (!orders.mayRest(order) && !orders.isConditional(order)) {
             return replaced.count() == 0
-                    ? state.capacity.checkFill(order.account, order.instrument)
+                    ? state.capacity.checkFill(orders.account(order), orders.instrument(order))
                     : RejectReason.NONE;
         }
-        final RejectReason room = state.capacity.checkOrders(order.account, order.instrument, 1 - replaced.count());
+        final RejectReason room =
+                state.capacity.checkOrders(orders.account(order), orders.instrument(order), 1 - replaced.count());
         if (room != RejectReason.NONE) {
             return room;
         }
-        final boolean isOneTooMany = order.special
-                && order.type() == OrderType.TRAILING_STOP
-                && !order.instrument.triggers.mayTrailAnother(order.account)
+        final boolean isOneTooMany = orders.isSpecial(order)
+                && orders.type(order) == OrderType.TRAILING_STOP
+                && !orders.instrument(order).triggers.mayTrailAnother(accounts.master(orders.account(order)))
                 && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
     }
 
     /** Computes a market order's protection price, a trailing stop's initial trigger, and a quote amount's quantity. */
-    private RejectReason findPrice(final EngineOrder order, final boolean isTest) {
-        final Instrument instrument = order.instrument;
-        long from = order.stopTicks;
-        if (order.type() == OrderType.MARKET) {
+    private RejectReason findPrice(final int order, final boolean isTest) {
+        final Instrument instrument = orders.instrument(order);
+        long from = terms.stopTicks(order);
+        if (orders.type(order) == OrderType.MARKET) {
             final PriceLevel best = replaced.bestFor(order);
             if (best == null) {
                 return RejectReason.NO_LIQUIDITY;
@@ -255,13 +276,13 @@ final class OrderDraft {
             if (state.enforcesMinimumSize() && isTooSmall(order, from)) {
                 return RejectReason.ORDER_TOO_SMALL;
             }
-        } else if (order.type() == OrderType.TRAILING_STOP) {
+        } else if (orders.type(order) == OrderType.TRAILING_STOP) {
             if (instrument.lastPrice == 0) {
                 return RejectReason.NO_LAST_PRICE;
             }
-            order.trailingPeak = instrument.ticks(instrument.lastPrice);
-            order.stopTicks = TrailingStops.trigger(order, order.trailingPeak);
-            from = order.stopTicks;
+            terms.trailingPeak(order, instrument.ticks(instrument.lastPrice));
+            terms.stopTicks(order, TrailingStops.trigger(orders, order, terms.trailingPeak(order)));
+            from = terms.stopTicks(order);
             if (from == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
@@ -269,39 +290,40 @@ final class OrderDraft {
                 return RejectReason.INVALID_TRAILING_OFFSET;
             }
         }
-        if (!order.isMarket()) {
+        if (!orders.isMarket(order)) {
             return RejectReason.NONE;
         }
-        final long ticks = ProtectionPrice.ticks(instrument, order.side(), from);
+        final long ticks = ProtectionPrice.ticks(instrument, orders.side(order), from);
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (order.quoteAmount != 0) {
-            final long max = instrument.lots(instrument.maxOrderQuantity);
-            order.quantityLots =
-                    QuoteAmount.lots(order, ticks, max, state.maxOrdersSearched(), replaced, state.overdue, isTest);
-            if (order.quantityLots == 0) {
-                return RejectReason.INVALID_QUOTE_AMOUNT;
-            }
+        final long lots = terms.isByAmount(order)
+                ? quoteAmount.lots(
+                        order, ticks, instrument.lots(instrument.maxOrderQuantity), state.maxOrdersSearched(), isTest)
+                : orders.leaves(order);
+        if (lots == 0) {
+            return RejectReason.INVALID_QUOTE_AMOUNT;
         }
-        order.reopen(ticks, order.quantityLots);
+        orders.reopen(order, ticks, lots);
         return RejectReason.NONE;
     }
 
-    private RejectReason checkFlags(final EngineOrder order) {
-        if (order.isQuote()
-                && MakerProtection.isFrozen(state.positions.get(order.account, order.instrument), state.time)) {
+    private RejectReason checkFlags(final int order) {
+        if (lists.isQuote(order)
+                && MakerProtection.isFrozen(
+                        state.positions.get(orders.account(order), orders.instrument(order)), state.time)) {
             return RejectReason.MAKER_PROTECTION;
         }
-        if (order.has(OrderFlag.POST_ONLY)
-                && !order.isConditional()
-                && MarketAccess.wouldTake(order.instrument, replaced.bestFor(order), order.side(), order.price())) {
+        if (orders.has(order, OrderFlag.POST_ONLY)
+                && !orders.isConditional(order)
+                && MarketAccess.wouldTake(
+                        orders.instrument(order), replaced.bestFor(order), orders.side(order), orders.price(order))) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
-        if (order.wouldTriggerAt(order.stopTicks)) {
+        if (terms.wouldTriggerAt(order, terms.stopTicks(order))) {
             return RejectReason.WOULD_TRIGGER;
         }
-        return order.has(OrderFlag.REDUCE_ONLY) && ReduceOnly.allowedLots(state.positions, order) == 0
+        return orders.has(order, OrderFlag.REDUCE_ONLY) && ReduceOnly.allowedLots(state, order) == 0
                 ? RejectReason.NO_POSITION_TO_REDUCE
                 : RejectReason.NONE;
     }

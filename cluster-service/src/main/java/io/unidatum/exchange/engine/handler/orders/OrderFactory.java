@@ -1,40 +1,39 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.sbe.common.OrderType;
-import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.OrderRecords;
 
 /** Creates orders with their firm's fee rates. The id and hold are assigned later, on acceptance. */
 public final class OrderFactory {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final AccountRegistry accounts;
 
     public OrderFactory(final ExchangeState state) {
         this.state = state;
+        this.orders = state.orders;
+        this.accounts = state.accounts;
     }
 
-    /** Acquires and initialises an order. The caller must release it to the pool if it is rejected. */
-    EngineOrder create(
-            final Account account,
+    /** Creates an order. The caller must release it if it is rejected. */
+    int create(
+            final int account,
             final Instrument instrument,
-            final BookSide side,
-            final OrderType type,
-            final TimeInForce timeInForce,
+            final int sideOrdinal,
+            final OrderKind kind,
             final long ticks,
             final long lots) {
-        final EngineOrder order = state.orderPool.acquire();
-        final Account master = account.master;
-        // The firm is the owner for the purposes of self-trade prevention.
-        order.open(side, ticks, lots, master.id);
-        order.account = account;
-        order.instrument = instrument;
-        order.makerRate = state.fees.makerRate(instrument.id, master.feeTier, master.earnedTier);
-        order.takerRate = state.fees.takerRate(instrument.id, master.feeTier, master.earnedTier);
-        order.quantityLots = lots;
-        order.kind(type, timeInForce);
+        final int order = orders.create(account, instrument, sideOrdinal, kind, ticks, lots);
+        final int master = accounts.master(account);
+        final int feeTier = accounts.feeTier(master);
+        final int earnedTier = accounts.earnedTier(master);
+        orders.rates(
+                order,
+                state.fees.makerRate(instrument.id, feeTier, earnedTier),
+                state.fees.takerRate(instrument.id, feeTier, earnedTier));
         return order;
     }
 }

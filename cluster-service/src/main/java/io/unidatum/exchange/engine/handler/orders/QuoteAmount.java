@@ -1,17 +1,30 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import io.unidatum.exchange.book.BookOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Money;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.OverdueOrders;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 
 /** Converts the quote amount of a market buy, including fees, into a quantity. */
 final class QuoteAmount {
-    private QuoteAmount() {}
+    private final OrderRecords orders;
+    private final SpecialTerms terms;
+    private final OverdueOrders overdue;
+    private final ReplacedOrders replaced;
+
+    QuoteAmount(final ExchangeState state, final ReplacedOrders replaced) {
+        this.orders = state.orders;
+        this.terms = state.terms;
+        this.overdue = state.overdue;
+        this.replaced = replaced;
+    }
 
     /**
      * Returns the lots that the order's quote amount can buy. It walks the asks up to the worst price, and converts any
@@ -25,29 +38,27 @@ final class QuoteAmount {
      * @param displayedOnly whether to ignore other firms' hidden quantity, which a test order must not reveal.
      * @return the number of lots; 0 if the amount does not cover one.
      */
-    static long lots(
-            final EngineOrder order,
+    long lots(
+            final int order,
             final long worstTicks,
             final long maxLots,
             final long maxOrders,
-            final ReplacedOrders replaced,
-            final OverdueOrders overdue,
             final boolean displayedOnly) {
-        final Instrument instrument = order.instrument;
-        long rest = notional(order.quoteAmount, order.takerRate);
+        final Instrument instrument = orders.instrument(order);
+        long rest = notional(terms.quoteAmount(order), orders.takerRate(order));
         long lots = 0;
-        long orders = maxOrders;
+        long steps = maxOrders;
         PriceLevel level = instrument.book.best(BookSide.SELL);
-        while (level != null && level.price() <= worstTicks && lots < maxLots && orders > 0) {
+        while (level != null && level.price() <= worstTicks && lots < maxLots && steps > 0) {
             // This cannot overflow: an order rests here, so one lot at this price fits in 63 bits.
             final long lotPrice = level.price() * instrument.notionalPerTickLot;
             final long affordable = rest / lotPrice;
-            final long onOffer = onOffer(level, orders, order, affordable, replaced, overdue, displayedOnly);
+            final long onOffer = onOffer(level, steps, order, affordable, displayedOnly);
             if (affordable < onOffer) {
                 return Math.min(lots + affordable, maxLots);
             }
             lots += onOffer;
-            orders -= level.orderCount();
+            steps -= level.orderCount();
             rest -= onOffer * lotPrice;
             level = instrument.book.worse(BookSide.SELL, level);
         }
@@ -63,22 +74,20 @@ final class QuoteAmount {
     }
 
     /** Sums a level's tradable lots, stopping as soon as they exceed the affordable quantity. */
-    private static long onOffer(
+    private long onOffer(
             final PriceLevel level,
             final long maxOrders,
-            final EngineOrder order,
+            final int order,
             final long affordable,
-            final ReplacedOrders replaced,
-            final OverdueOrders overdue,
             final boolean displayedOnly) {
-        final boolean withoutOwn = order.prevention() == Prevention.CANCEL_OLDEST;
+        final boolean withoutOwn = orders.prevention(order) == Prevention.CANCEL_OLDEST;
         long lots = 0;
-        BookOrder maker = level.first();
-        for (long i = 0; i < maxOrders && maker != null && lots <= affordable; i++, maker = maker.behind()) {
-            final boolean isOwn = maker.owner() == order.owner();
-            final boolean isSkipped = maker.isGuarded() || overdue.affect((EngineOrder) maker);
+        int maker = level.firstIndex();
+        for (long i = 0; i < maxOrders && maker != NO_ORDER && lots <= affordable; i++, maker = orders.next(maker)) {
+            final boolean isOwn = orders.owner(maker) == orders.owner(order);
+            final boolean isSkipped = orders.isGuarded(maker) || overdue.affect(maker);
             if (!isSkipped && !(isOwn && (withoutOwn || replaced.contains(maker)))) {
-                lots += displayedOnly && !isOwn ? maker.visible() : maker.leaves();
+                lots += displayedOnly && !isOwn ? orders.visible(maker) : orders.leaves(maker);
             }
         }
         return lots;

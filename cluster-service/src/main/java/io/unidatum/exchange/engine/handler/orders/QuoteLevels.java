@@ -1,14 +1,15 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Quotes;
-import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -17,7 +18,7 @@ final class QuoteLevels {
     private final BookSide[] sides = new BookSide[Quotes.MAX];
     private final long[] ticks = new long[Quotes.MAX];
     private final long[] lots = new long[Quotes.MAX];
-    private final EngineOrder[] kept = new EngineOrder[Quotes.MAX];
+    private final int[] kept = new int[Quotes.MAX];
 
     /** Each level's index in the command, which differs from its own once levels have been removed. */
     private final int[] origins = new int[Quotes.MAX];
@@ -49,19 +50,18 @@ final class QuoteLevels {
         return lots[index];
     }
 
-    /** The existing quote at the level's price; null if there is none. */
-    EngineOrder kept(final int index) {
+    /** The existing quote at the level's price; NO_ORDER if there is none. */
+    int kept(final int index) {
         return kept[index];
     }
 
     /** A new order for a level, not yet accepted. */
-    EngineOrder newOrder(final int index, final AccountPosition position, final OrderFactory orders) {
-        return orders.create(
+    int newOrder(final int index, final AccountPosition position, final OrderFactory factory) {
+        return factory.create(
                 position.account,
                 position.instrument,
-                sides[index],
-                OrderType.LIMIT,
-                TimeInForce.GTC,
+                sides[index].ordinal(),
+                OrderKind.LIMIT_GTC,
                 ticks[index],
                 lots[index]);
     }
@@ -112,18 +112,18 @@ final class QuoteLevels {
     long keptLevels() {
         long bits = 0;
         for (int i = 0; i < size; i++) {
-            bits |= kept[i] == null ? 0 : 1L << origins[i];
+            bits |= kept[i] == NO_ORDER ? 0 : 1L << origins[i];
         }
         return bits;
     }
 
     /** Pairs each level with the existing quote at the same side and price, if any. */
-    void match(final Quotes present) {
+    void match(final OrderRecords orders, final Quotes present) {
         for (int i = 0; i < size; i++) {
-            kept[i] = null;
-            for (int j = 0; j < present.size() && kept[i] == null; j++) {
-                final EngineOrder order = present.get(j);
-                if (order.price() == ticks[i] && order.side() == sides[i]) {
+            kept[i] = NO_ORDER;
+            for (int j = 0; j < present.size() && kept[i] == NO_ORDER; j++) {
+                final int order = present.get(j);
+                if (orders.price(order) == ticks[i] && orders.side(order) == sides[i]) {
                     kept[i] = order;
                 }
             }
@@ -131,7 +131,7 @@ final class QuoteLevels {
     }
 
     /** Returns the new open quantity of an existing quote, or 0 if it is to be cancelled. */
-    long lots(final EngineOrder present) {
+    long lotsOf(final int present) {
         for (int i = 0; i < size; i++) {
             if (kept[i] == present) {
                 return lots[i];

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import io.unidatum.exchange.book.BookOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Money;
@@ -8,13 +9,15 @@ import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.rules.CurrentRates;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.AccountPosition;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Quotes;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -22,25 +25,33 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Validates a mass quote as a whole, based on the open quantities and holds that would result from it. */
 final class QuoteRules {
     private final ExchangeState state;
+    private final OrderRecords orders;
+    private final OrderFunds funds;
+    private final AccountRegistry accounts;
+    private final Balances balances;
     private final CurrentRates rates;
     private final RiskRules riskRules;
-    private final OrderFactory orders;
+    private final OrderFactory factory;
     private final QuoteLevels levels;
     private long buyHold;
     private long sellHold;
     private long moreBuyLots;
     private long moreSellLots;
 
-    QuoteRules(final ExchangeState state, final OrderFactory orders, final QuoteLevels levels) {
+    QuoteRules(final ExchangeState state, final OrderFactory factory, final QuoteLevels levels) {
         this.state = state;
+        this.orders = state.orders;
+        this.funds = state.funds;
+        this.accounts = state.accounts;
+        this.balances = state.balances;
         this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
-        this.orders = orders;
+        this.factory = factory;
         this.levels = levels;
     }
 
     /** Returns a bit for each level that would trade with an order other than the quotes to be replaced. */
-    long crossingLevels(final Account account, final Instrument instrument) {
+    long crossingLevels(final int account, final Instrument instrument) {
         if (instrument.status == InstrumentStatus.AUCTION) {
             return 0;
         }
@@ -53,10 +64,10 @@ final class QuoteRules {
 
     /** Checks risk limits, order capacity and funds. */
     RejectReason check(final AccountPosition position) {
-        final Account account = position.account;
+        final int account = position.account;
         final Instrument instrument = position.instrument;
         final boolean holdsFit = sumUp(position);
-        RejectReason reason = account.limited ? checkLimits(account, instrument) : RejectReason.NONE;
+        RejectReason reason = accounts.isLimited(account) ? checkLimits(account, instrument) : RejectReason.NONE;
         if (reason == RejectReason.NONE) {
             reason = state.capacity.checkOrders(account, instrument, levels.size() - position.quotes.size());
         }
@@ -66,7 +77,8 @@ final class QuoteRules {
         if (!holdsFit) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (buyHold > account.available(instrument.quote) || sellHold > account.available(instrument.base)) {
+        if (buyHold > balances.available(account, instrument.quote)
+                || sellHold > balances.available(account, instrument.base)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         return instrument.hasRoomFor(BookSide.BUY, moreBuyLots) && instrument.hasRoomFor(BookSide.SELL, moreSellLots)
@@ -89,8 +101,10 @@ final class QuoteRules {
         final KeySpendingLimit spendingLimit = state.spendingLimits.of(position.account, command.actor(), asset);
         long more = moreHeld;
         for (int i = 0; spendingLimit != null && i < position.quotes.size(); i++) {
-            final EngineOrder order = position.quotes.get(i);
-            more += order.heldAsset() == asset && order.spendingLimit != spendingLimit ? order.hold : 0;
+            final int order = position.quotes.get(i);
+            more += orders.heldAsset(order) == asset && funds.spendingLimit(order) != spendingLimit
+                    ? orders.hold(order)
+                    : 0;
         }
         return KeySpendingLimit.covers(spendingLimit, more, command.now());
     }
@@ -104,8 +118,8 @@ final class QuoteRules {
         moreSellLots = 0;
         // Subtract the existing quotes first, so that the sums stay within 64 bits.
         for (int i = 0; i < present.size(); i++) {
-            final EngineOrder order = present.get(i);
-            add(order.side(), -order.hold, -order.leaves());
+            final int order = present.get(i);
+            add(orders.side(order), -orders.hold(order), -orders.leaves(order));
         }
         boolean fits = true;
         for (int i = 0; i < levels.size(); i++) {
@@ -117,13 +131,13 @@ final class QuoteRules {
     }
 
     private long hold(final AccountPosition position, final int index) {
-        final EngineOrder kept = levels.kept(index);
-        if (kept != null) {
+        final int kept = levels.kept(index);
+        if (kept != NO_ORDER) {
             return rates.holdFor(kept, levels.ticks(index), levels.lots(index));
         }
-        final EngineOrder order = levels.newOrder(index, position, orders);
-        final long hold = order.holdFor(order.price(), order.leaves());
-        state.orderPool.release(order);
+        final int order = levels.newOrder(index, position, factory);
+        final long hold = funds.holdFor(order, orders.price(order), orders.leaves(order));
+        orders.release(order);
         return hold;
     }
 
@@ -137,7 +151,7 @@ final class QuoteRules {
         }
     }
 
-    private RejectReason checkLimits(final Account account, final Instrument instrument) {
+    private RejectReason checkLimits(final int account, final Instrument instrument) {
         for (int i = 0; i < levels.size(); i++) {
             final RejectReason reason = riskRules.checkOrder(
                     account, instrument, levels.lots(i), instrument.notional(levels.ticks(i), levels.lots(i)));
@@ -155,14 +169,13 @@ final class QuoteRules {
         return reason;
     }
 
-    private static boolean wouldTake(
-            final Account account, final Instrument instrument, final BookSide side, final long ticks) {
+    private boolean wouldTake(final int account, final Instrument instrument, final BookSide side, final long ticks) {
         final BookSide makers = side.opposite();
         PriceLevel level = instrument.book.best(makers);
         while (level != null && (side == BookSide.BUY ? level.price() <= ticks : level.price() >= ticks)) {
-            for (BookOrder maker = level.first(); maker != null; maker = maker.behind()) {
-                final EngineOrder order = (EngineOrder) maker;
-                if (order.account != account || !order.has(OrderFlag.MASS_QUOTE)) {
+            for (int maker = level.firstIndex(); maker != NO_ORDER; maker = orders.next(maker)) {
+
+                if (orders.account(maker) != account || !orders.has(maker, OrderFlag.MASS_QUOTE)) {
                     return true;
                 }
             }

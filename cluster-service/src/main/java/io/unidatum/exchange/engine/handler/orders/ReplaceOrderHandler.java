@@ -1,14 +1,15 @@
 package io.unidatum.exchange.engine.handler.orders;
 
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.matching.StopLosses;
-import io.unidatum.exchange.engine.state.Account;
-import io.unidatum.exchange.engine.state.ClientOrderId;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -19,6 +20,7 @@ public final class ReplaceOrderHandler implements CommandHandler {
     private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
+    private final OrderRecords orders;
     private final StopLosses stopLosses;
 
     /** A separate instance from the NewOrder handler, whose draft must never treat an order as cancelled. */
@@ -26,18 +28,19 @@ public final class ReplaceOrderHandler implements CommandHandler {
 
     public ReplaceOrderHandler(
             final ExchangeState state,
-            final OrderFactory orders,
+            final OrderFactory factory,
             final OrderAcceptance acceptance,
             final OrderExecution execution) {
         this.state = state;
+        this.orders = state.orders;
         this.stopLosses = execution.stopLosses();
-        this.newOrder = new NewOrderHandler(state, orders, acceptance, execution);
+        this.newOrder = new NewOrderHandler(state, factory, acceptance, execution);
     }
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final Account account = state.accounts.customer(command.account());
+        final int account = state.accounts.customer(command.account());
         final Instrument instrument =
                 state.instruments.get(newOrder.draft.wrapGroupEntry(command, 0).instrumentId());
         final RejectReason reason = newOrder.checkForm(command, account, instrument);
@@ -45,13 +48,15 @@ public final class ReplaceOrderHandler implements CommandHandler {
             return reason;
         }
         final int idOffset = decoder.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset();
-        final EngineOrder old = decoder.orderId() != 0
+        final int old = decoder.orderId() != 0
                 ? state.openOrders.get(account, decoder.orderId())
-                : state.openOrders.get(account, clientOrderId.read(decoder.buffer(), idOffset));
-        if (old == null || old.instrument != instrument) {
+                : state.openOrders.get(
+                        account,
+                        clientOrderId.read(decoder.buffer(), idOffset).hashFor(state.hashing, command.account()));
+        if (old == NO_ORDER || orders.instrument(old) != instrument) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (decoder.requiredStatus() != OrderStatus.NULL_VAL && decoder.requiredStatus() != old.openStatus()) {
+        if (decoder.requiredStatus() != OrderStatus.NULL_VAL && decoder.requiredStatus() != orders.openStatus(old)) {
             return RejectReason.CANCEL_RESTRICTED;
         }
         newOrder.draft.replaced.ifCancelled(old, stopLosses);

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import io.unidatum.exchange.book.BookOrder;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.OrderFlag;
@@ -8,9 +10,13 @@ import io.unidatum.exchange.engine.matching.Exits;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.matching.StopLosses;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.ListPart;
+import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OrderExtras;
+import io.unidatum.exchange.engine.state.OrderFunds;
+import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
@@ -22,11 +28,16 @@ final class ReplacedOrders {
     /** A cancellation closes at most an entry order and its two exits. */
     private static final int MAX_ORDERS = 3;
 
-    private final EngineOrder[] orders = new EngineOrder[MAX_ORDERS];
+    private final OrderRecords orders;
+    private final OrderExtras extras;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final OrderFunds funds;
+    private final int[] members = new int[MAX_ORDERS];
     private int count;
 
     /** An order of the same list that stays open but changes its hold; null if there is none. */
-    private EngineOrder survivor;
+    private int survivor;
 
     private long releasedBySurvivor;
 
@@ -36,34 +47,42 @@ final class ReplacedOrders {
      */
     private long countedBySurvivor;
 
+    ReplacedOrders(final ExchangeState state) {
+        this.orders = state.orders;
+        this.extras = state.extras;
+        this.terms = state.terms;
+        this.lists = state.lists;
+        this.funds = state.funds;
+    }
+
     /**
      * Computes the effect that {@link OrderExecution#cancel} and {@link Exits#catchUp} would have if the owner
      * cancelled the order.
      */
-    void ifCancelled(final EngineOrder order, final StopLosses stopLosses) {
+    void ifCancelled(final int order, final StopLosses stopLosses) {
         count = 0;
-        survivor = null;
+        survivor = NO_ORDER;
         countedBySurvivor = 0;
-        if (order.linked != null && stopLosses.outlivesCancel(order.linked, CancelReason.USER)) {
+        if (terms.linked(order) != NO_ORDER && stopLosses.outlivesCancel(terms.linked(order), CancelReason.USER)) {
             // The stop stays open and keeps the part of the pair's hold that it needs.
-            orders[count++] = order;
-            survivor = order.linked;
-            releasedBySurvivor = -survivor.holdWith(order.list == null ? 0 : order.list.promisedLots);
-            countedBySurvivor = survivor.leaves();
+            members[count++] = order;
+            survivor = terms.linked(order);
+            releasedBySurvivor = -funds.holdWith(survivor, !lists.contains(order) ? 0 : lists.promisedLots(order));
+            countedBySurvivor = orders.leaves(survivor);
             return;
         }
         addWithOtherLeg(order);
-        final ListPart part = order.holder().list;
-        if (part == null) {
+        final int holder = terms.holder(order);
+        if (!lists.contains(holder)) {
             return;
         }
-        if (part.entry != null) {
-            orders[count++] = part.entry;
-        } else if (part.exit != null && part.exit.has(OrderFlag.PENDING)) {
-            addWithOtherLeg(part.exit);
-        } else if (part.exit != null) {
-            survivor = part.exit;
-            releasedBySurvivor = survivor.hold - survivor.holdWith(0);
+        if (lists.entry(holder) != NO_ORDER) {
+            members[count++] = lists.entry(holder);
+        } else if (lists.exit(holder) != NO_ORDER && orders.has(lists.exit(holder), OrderFlag.PENDING)) {
+            addWithOtherLeg(lists.exit(holder));
+        } else if (lists.exit(holder) != NO_ORDER) {
+            survivor = lists.exit(holder);
+            releasedBySurvivor = orders.hold(survivor) - funds.holdWith(survivor, 0);
         }
     }
 
@@ -71,9 +90,9 @@ final class ReplacedOrders {
         return count;
     }
 
-    boolean contains(final BookOrder order) {
+    boolean contains(final int order) {
         for (int i = 0; i < count; i++) {
-            if (orders[i] == order) {
+            if (members[i] == order) {
                 return true;
             }
         }
@@ -82,27 +101,27 @@ final class ReplacedOrders {
 
     /** The amount of an asset that the cancellation would release. */
     long released(final Asset asset) {
-        long sum = survivor != null && survivor.heldAsset() == asset ? releasedBySurvivor : 0;
+        long sum = survivor != NO_ORDER && orders.heldAsset(survivor) == asset ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
-            sum += orders[i].heldAsset() == asset ? orders[i].hold : 0;
+            sum += orders.heldAsset(members[i]) == asset ? orders.hold(members[i]) : 0;
         }
         return sum;
     }
 
     /** The amount of a spending limit that the cancellation would release. */
     long released(final KeySpendingLimit spendingLimit) {
-        long sum = survivor != null && survivor.spendingLimit == spendingLimit ? releasedBySurvivor : 0;
+        long sum = survivor != NO_ORDER && funds.spendingLimit(survivor) == spendingLimit ? releasedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
-            sum += orders[i].spendingLimit == spendingLimit ? orders[i].hold : 0;
+            sum += funds.spendingLimit(members[i]) == spendingLimit ? orders.hold(members[i]) : 0;
         }
         return sum;
     }
 
     /** Returns the lots on one side that would stop counting against position limits after the cancellation. */
     long countedLots(final BookSide side) {
-        long sum = survivor != null && survivor.side() == side ? -countedBySurvivor : 0;
+        long sum = survivor != NO_ORDER && orders.side(survivor) == side ? -countedBySurvivor : 0;
         for (int i = 0; i < count; i++) {
-            sum += orders[i].side() == side ? orders[i].countedLots : 0;
+            sum += orders.side(members[i]) == side ? extras.countedLots(members[i]) : 0;
         }
         return sum;
     }
@@ -113,14 +132,14 @@ final class ReplacedOrders {
     long lotsToRest(final BookSide side) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += orders[i].side() == side && orders[i].mayRest ? orders[i].leaves() : 0;
+            sum += orders.side(members[i]) == side && orders.mayRest(members[i]) ? orders.leaves(members[i]) : 0;
         }
         return sum;
     }
 
     boolean hasTrailingStop() {
         for (int i = 0; i < count; i++) {
-            if (orders[i].trailingIndex != EngineOrder.NOT_TIMED) {
+            if (terms.trailingIndex(members[i]) != NO_INDEX) {
                 return true;
             }
         }
@@ -128,27 +147,27 @@ final class ReplacedOrders {
     }
 
     /** The best opposite level for a new order, ignoring the replaced orders; null if there is none. */
-    PriceLevel bestFor(final EngineOrder taker) {
-        final BookSide side = taker.side().opposite();
-        PriceLevel level = taker.instrument.book.best(side);
+    PriceLevel bestFor(final int taker) {
+        final BookSide side = orders.side(taker).opposite();
+        PriceLevel level = orders.instrument(taker).book.best(side);
         while (count != 0 && level != null && containsAll(level)) {
-            level = taker.instrument.book.worse(side, level);
+            level = orders.instrument(taker).book.worse(side, level);
         }
         return level;
     }
 
     private boolean containsAll(final PriceLevel level) {
-        BookOrder order = level.first();
-        while (order != null && contains(order)) {
-            order = order.behind();
+        int order = level.firstIndex();
+        while (order != NO_ORDER && contains(order)) {
+            order = orders.next(order);
         }
-        return order == null;
+        return order == NO_ORDER;
     }
 
-    private void addWithOtherLeg(final EngineOrder order) {
-        orders[count++] = order;
-        if (order.linked != null) {
-            orders[count++] = order.linked;
+    private void addWithOtherLeg(final int order) {
+        members[count++] = order;
+        if (terms.linked(order) != NO_ORDER) {
+            members[count++] = terms.linked(order);
         }
     }
 }

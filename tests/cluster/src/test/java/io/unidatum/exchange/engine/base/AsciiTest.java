@@ -5,7 +5,6 @@ import static io.unidatum.exchange.testing.property.Generators.bytes;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.state.ClientOrderId;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -7,7 +7,7 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Event;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -79,11 +79,12 @@ class JournalFramesTest {
                 .map(Event.Traded.class::cast)
                 .collect(Collectors.toList());
         assertThat(trades).hasSize(20);
-        final Account maker = exchange.machine.state().accounts.get(1001);
-        final Instrument instrument = exchange.machine.state().instruments.get(EngineFixture.DEC_USD);
+        final ExchangeState state = exchange.machine.state();
+        final int maker = state.accounts.get(1001);
+        final Instrument instrument = state.instruments.get(EngineFixture.DEC_USD);
         // The account has its creation, 2 deposits, 20 orders and 20 trades. The instrument has 20 resting orders and
         // 20 trades.
-        assertThat(maker.sequence).isEqualTo(1 + 2 + 20 + 20);
+        assertThat(state.accounts.sequence(maker)).isEqualTo(1 + 2 + 20 + 20);
         assertThat(instrument.sequence).isEqualTo(20 + 20);
         assertThat(trades.stream().map(Event.Traded::tradeId))
                 .isEqualTo(IntStream.rangeClosed(1, 20).mapToObj(i -> (long) i).toList());

@@ -12,7 +12,7 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.fixture.Event;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.property.Property;
@@ -89,10 +89,11 @@ class CallAuctionTest {
                 "uncrossed 1: 1 @ 100 surplus 0",
                 "auction traded 1/2 1 @ 100 BUY fees 0.1/0.1",
                 "status 1 OPEN (operator)");
-        final Account account = market.exchange.machine.state().accounts.get(MAKER);
-        assertThat(account.held(market.instrument().base)).isZero();
-        assertThat(account.held(market.instrument().quote)).isZero();
-        assertThat(account.available(market.instrument().quote)).isEqualTo(d("99999999.8"));
+        final ExchangeState state = market.exchange.machine.state();
+        final int account = state.accounts.get(MAKER);
+        assertThat(state.balances.held(account, market.instrument().base)).isZero();
+        assertThat(state.balances.held(account, market.instrument().quote)).isZero();
+        assertThat(state.balances.available(account, market.instrument().quote)).isEqualTo(d("99999999.8"));
     }
 
     @Test

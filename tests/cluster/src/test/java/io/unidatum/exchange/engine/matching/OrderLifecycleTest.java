@@ -11,8 +11,8 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Event;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -134,12 +134,13 @@ class OrderLifecycleTest {
                         ""));
 
         assertThat(response.status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
-        final Account seller = exchange.machine.state().accounts.get(1004);
-        final Asset dec = exchange.machine.state().assets.get(EngineFixture.DEC);
-        assertThat(seller.held(dec)).isEqualTo(d("99"));
+        final ExchangeState state = exchange.machine.state();
+        final int seller = state.accounts.get(1004);
+        final Asset dec = state.assets.get(EngineFixture.DEC);
+        assertThat(state.balances.held(seller, dec)).isEqualTo(d("99"));
         accept(exchange.cancel(1004, response.orderId()));
-        assertThat(seller.available(dec)).isEqualTo(d("99"));
-        Invariants.check(exchange.machine.state(), "after the cancel");
+        assertThat(state.balances.available(seller, dec)).isEqualTo(d("99"));
+        Invariants.check(state, "after the cancel");
     }
 
     @Test
@@ -285,10 +286,11 @@ class OrderLifecycleTest {
             response = exchange.ioc(BOB, BUY, "0.01", "0.01");
         }
         assertThat(response.fee()).isEqualTo(20);
-        final Account fees = exchange.machine.state().feeAccount();
-        final Asset usd = exchange.machine.state().assets.get(EngineFixture.USD);
+        final ExchangeState state = exchange.machine.state();
+        final int fees = state.feeAccount();
+        final Asset usd = state.assets.get(EngineFixture.USD);
         // The maker pays 0.1 % of 0.01 USD in total, which is 1,000 units. Each of the 100 taker orders pays 20 units.
-        assertThat(fees.available(usd)).isEqualTo(1000 + 100 * 20);
+        assertThat(state.balances.available(fees, usd)).isEqualTo(1000 + 100 * 20);
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -75,7 +76,8 @@ class PurgeOrderTypesTest {
 
         // The first bracket's two exits, the pair, the iceberg and the ask remain.
         assertThat(machine.openOrderCount()).isEqualTo(6);
-        machine.state().openOrders.forEach(order -> assertThat(order.isBuy()).isFalse());
+        final ExchangeState state = machine.state();
+        state.openOrders.forEach(order -> assertThat(state.orders.isBuy(order)).isFalse());
     }
 
     @Test

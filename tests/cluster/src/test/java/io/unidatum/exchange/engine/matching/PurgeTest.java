@@ -8,6 +8,7 @@ import static io.unidatum.exchange.engine.fixture.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.fixture.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.limit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static io.unidatum.exchange.sbe.order.RejectReason.OVERLOADED;
@@ -21,6 +22,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
@@ -167,7 +169,7 @@ class PurgeTest {
         assertThat(market.take()).isEqualTo(cancelled(SLICE + 1, ORDERS, "EXPIRED"));
 
         assertThat(market.buy("1", "101").status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(machine.state().openOrders.get(lasting)).isNull();
+        assertThat(machine.state().openOrders.get(lasting)).isEqualTo(NO_ORDER);
     }
 
     @Test
@@ -210,10 +212,11 @@ class PurgeTest {
         cancelAll(SELL);
 
         market.set(InstrumentStatus.AUCTION);
-        assertThat(machine.state().openOrders.get(stopId).place()).isEqualTo(OrderPlace.TRIGGERED);
+        final ExchangeState state = machine.state();
+        assertThat(state.terms.place(state.openOrders.get(stopId))).isEqualTo(OrderPlace.TRIGGERED);
         finish();
 
-        assertThat(machine.state().openOrders.get(stopId).place()).isEqualTo(OrderPlace.BOOK);
+        assertThat(state.terms.place(state.openOrders.get(stopId))).isEqualTo(OrderPlace.BOOK);
     }
 
     @Test

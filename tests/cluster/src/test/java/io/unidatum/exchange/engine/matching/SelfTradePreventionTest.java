@@ -13,8 +13,8 @@ import io.unidatum.exchange.engine.fixture.Event;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -93,9 +93,10 @@ class SelfTradePreventionTest {
         market.exchange.journal.take();
         final Response response = buy(SelfTradePrevention.DECREMENT_AND_CANCEL, "4"); // order 5
 
-        final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset dec = market.exchange.machine.state().assets.get(EngineFixture.DEC);
-        assertThat(taker.held(dec)).isEqualTo(d("6"));
+        final ExchangeState state = market.exchange.machine.state();
+        final int taker = state.accounts.get(TAKER);
+        final Asset dec = state.assets.get(EngineFixture.DEC);
+        assertThat(state.balances.held(taker, dec)).isEqualTo(d("6"));
         assertThat(market.exchange.journal.take())
                 .element(1)
                 .isEqualTo(new Event.Reduced(

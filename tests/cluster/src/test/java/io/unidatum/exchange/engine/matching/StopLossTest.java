@@ -10,6 +10,7 @@ import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stopLimit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.takeProfit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.waiting;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,9 +22,7 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.EngineOrder;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.ConnectionState;
@@ -356,13 +355,15 @@ class StopLossTest {
     }
 
     private String open(final long id) {
-        final EngineOrder order = state.openOrders.get(id);
-        return order == null ? "closed" : order.place() + " " + Decimal8.format(order.leavesQuantity());
+        final int order = state.openOrders.get(id);
+        return order == NO_ORDER
+                ? "closed"
+                : state.terms.place(order) + " " + Decimal8.format(state.orders.leavesQuantity(order));
     }
 
     private String unsold() {
-        final Account trader = state.accounts.get(TRADER);
+        final int trader = state.accounts.get(TRADER);
         final Asset asset = state.assets.get(EngineFixture.DEC);
-        return Decimal8.format(trader.available(asset) + trader.held(asset));
+        return Decimal8.format(state.balances.available(trader, asset) + state.balances.held(trader, asset));
     }
 }

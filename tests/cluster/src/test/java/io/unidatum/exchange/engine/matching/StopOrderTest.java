@@ -21,8 +21,8 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -69,7 +69,8 @@ class StopOrderTest {
         market.lastPrice("100");
         send(TAKER, stop(BUY, "2", "105"));
         // The worst price is 105 + 10 % = 115.5, so the hold is 2 x 115.5 plus the 0.2 % fee, or 231.462.
-        final Account taker = market.exchange.machine.state().accounts.get(TAKER);
+        final ExchangeState state = market.exchange.machine.state();
+        final int taker = state.accounts.get(TAKER);
         final long available = d("99999998.998") - d("231.462");
         assertThat(market.exchange.journal.take())
                 .containsExactly(
@@ -104,7 +105,7 @@ class StopOrderTest {
                         d("231.462"),
                         EngineFixture.DEC_USD,
                         BUY));
-        assertThat(taker.sequence).isEqualTo(11);
+        assertThat(state.accounts.sequence(taker)).isEqualTo(11);
     }
 
     @Test
@@ -383,9 +384,10 @@ class StopOrderTest {
     @Test
     void shouldCancelAWaitingOrderWithItsWholeHold() {
         market.lastPrice("100");
-        final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset usd = market.exchange.machine.state().assets.get(EngineFixture.USD);
-        final long before = taker.available(usd);
+        final ExchangeState state = market.exchange.machine.state();
+        final int taker = state.accounts.get(TAKER);
+        final Asset usd = state.assets.get(EngineFixture.USD);
+        final long before = state.balances.available(taker, usd);
         accept(send(TAKER, stop(BUY, "2", "105").id("mine")));
         assertThat(send(TAKER, limit(BUY, "2", "90").id("mine")).reason())
                 .isEqualTo(RejectReason.DUPLICATE_CLIENT_ORDER_ID);
@@ -393,9 +395,9 @@ class StopOrderTest {
         accept(market.exchange.trade(TAKER, c -> c.cancel(0, "mine")));
 
         market.assertEvents("cancelled 3 2 USER");
-        assertThat(taker.available(usd)).isEqualTo(before);
-        assertThat(taker.held(usd)).isZero();
-        assertThat(taker.openOrders).isZero();
+        assertThat(state.balances.available(taker, usd)).isEqualTo(before);
+        assertThat(state.balances.held(taker, usd)).isZero();
+        assertThat(state.accounts.openOrders(taker)).isZero();
     }
 
     private static String price(final int steps) {

@@ -14,6 +14,7 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.TrailingStops;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import org.junit.jupiter.api.AfterEach;
@@ -110,9 +111,10 @@ class TrailingStopTest {
         market.take();
         market.assertRejected(RejectReason.TOO_MANY_TRAILING_STOPS, send(MAKER, trailing(SELL, "0.01", "5")));
         market.lastPrice("101");
+        final ExchangeState state = market.exchange.machine.state();
         assertThat(market.instrument().triggers.waiting())
-                .filteredOn(order -> !order.isBuy())
-                .allMatch(order -> order.stopTicks == 9_600);
+                .filteredOn(order -> !state.orders.isBuy(order))
+                .allMatch(order -> state.terms.stopTicks(order) == 9_600);
         accept(market.exchange.cancel(5000, 3));
         accept(send(MAKER, trailing(SELL, "0.01", "5")));
     }
@@ -155,7 +157,9 @@ class TrailingStopTest {
         accept(market.exchange.trade(MAKER, c -> c.amendStop(3, 0, d("2"), 0)));
         market.assertEvents("amended 3 2 @ 85.5");
         market.lastPrice("101");
-        assertThat(market.instrument().triggers.waiting().get(0).stopTicks).isEqualTo(9_600);
+        final ExchangeState state = market.exchange.machine.state();
+        assertThat(state.terms.stopTicks(market.instrument().triggers.waiting().get(0)))
+                .isEqualTo(9_600);
     }
 
     private Response send(final long account, final OrderMessage message) {

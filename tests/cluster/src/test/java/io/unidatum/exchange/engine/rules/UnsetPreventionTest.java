@@ -15,6 +15,7 @@ import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -40,12 +41,9 @@ class UnsetPreventionTest {
         accept(send(market, UnsetPreventionTest::quote, MassQuoteEncoder.selfTradePreventionEncodingOffset()));
         accept(send(market, UnsetPreventionTest::pair, NewOcoEncoder.selfTradePreventionEncodingOffset()));
 
-        assertThat(IntStream.rangeClosed(1, 5).mapToObj(id -> market.exchange
-                        .machine
-                        .state()
-                        .openOrders
-                        .get(id)
-                        .prevention()
+        final ExchangeState state = market.exchange.machine.state();
+        assertThat(IntStream.rangeClosed(1, 5).mapToObj(id -> state.orders
+                        .prevention(state.openOrders.get(id))
                         .name()))
                 .containsExactly("CANCEL_NEWEST", "CANCEL_OLDEST", "CANCEL_NEWEST", "CANCEL_NEWEST", "CANCEL_NEWEST");
     }

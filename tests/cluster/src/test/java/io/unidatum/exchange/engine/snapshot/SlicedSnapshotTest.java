@@ -13,7 +13,7 @@ import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.fixture.Steps;
-import io.unidatum.exchange.engine.state.Account;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
@@ -23,7 +23,6 @@ import io.unidatum.exchange.testing.property.Property;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -133,10 +132,11 @@ class SlicedSnapshotTest {
     @Test
     void shouldFailIfMoneyChangesWithoutTheBarrier() {
         final ExchangeStateMachine machine = withBids(1).machine;
-        final Account account = machine.state().accounts.get(BUYER);
+        final ExchangeState state = machine.state();
+        final int account = state.accounts.get(BUYER);
         machine.beginSnapshot(DISCARD);
 
-        account.addAvailable(machine.state().assets.get(EngineFixture.USD), 1);
+        state.balances.addAvailable(account, state.assets.get(EngineFixture.USD), 1);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> machine.continueSnapshot(Integer.MAX_VALUE))
@@ -159,12 +159,7 @@ class SlicedSnapshotTest {
             final ExchangeStateMachine machine = engine.machine;
             SlicedSnapshot snapshot = null;
             for (final StepWriter.Input input : log) {
-                if (input.message() != null) {
-                    // Prefetch before starting a snapshot. During a snapshot, prefetching saves the command's account,
-                    // which would hide a missing write barrier.
-                    machine.expect(new UnsafeBuffer(input.message()), 0, input.message().length);
-                    machine.prepare();
-                }
+
                 snapshot = snapshot == null ? new SlicedSnapshot(machine) : snapshot;
                 if (random.nextInt(8) == 0) {
                     machine.onNewTerm(input.time());

@@ -4,6 +4,7 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.testing.property.Property;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -23,8 +24,8 @@ class AccountRegistryTest {
                     accounts.create(id);
                 }
                 if (random.nextInt(8) == 0) {
-                    assertThat(accounts.sorted().stream()
-                                    .map(account -> account.id)
+                    assertThat(Arrays.stream(accounts.sorted())
+                                    .mapToObj(accounts::id)
                                     .toList())
                             .isEqualTo(List.copyOf(ids));
                 }

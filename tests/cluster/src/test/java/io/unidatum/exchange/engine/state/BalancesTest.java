@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashMap;
 import java.util.Map;
-import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
 /** Compares an account's balances with a reference built from two maps. */
@@ -16,52 +15,54 @@ class BalancesTest {
     @Test
     void shouldMatchPlainMaps() {
         Property.tries(300).check(integers(0, 100_000).list(0, 200), steps -> {
-            final AssetRegistry registry = new AssetRegistry();
+            final ExchangeState state = new ExchangeState(1, 0);
+            final AssetRegistry registry = state.assets;
             for (int id = 1; id <= ASSETS; id++) {
                 registry.create(id, id);
             }
-            final Account account = new Account(1000, 0, new MutableLong());
+            final int account = state.accounts.create(1000);
             final Map<Integer, Long> available = new HashMap<>();
             final Map<Integer, Long> held = new HashMap<>();
             for (final int step : steps) {
                 final Asset asset = registry.get(1 + step % ASSETS);
                 switch (step % 3) {
                     case 0 -> {
-                        account.addAvailable(asset, step);
+                        state.balances.addAvailable(account, asset, step);
                         available.merge(asset.id, (long) step, Long::sum);
                     }
                     case 1 -> {
-                        account.hold(asset, step);
+                        state.balances.hold(account, asset, step);
                         available.merge(asset.id, (long) -step, Long::sum);
                         held.merge(asset.id, (long) step, Long::sum);
                     }
                     default -> {
-                        final long taken = account.held(asset);
-                        account.takeHeld(asset, taken);
+                        final long taken = state.balances.held(account, asset);
+                        state.balances.takeHeld(account, asset, taken);
                         held.merge(asset.id, -taken, Long::sum);
                     }
                 }
             }
             for (final Asset asset : registry.sorted()) {
-                assertThat(account.available(asset)).isEqualTo(available.getOrDefault(asset.id, 0L));
-                assertThat(account.held(asset)).isEqualTo(held.getOrDefault(asset.id, 0L));
+                assertThat(state.balances.available(account, asset)).isEqualTo(available.getOrDefault(asset.id, 0L));
+                assertThat(state.balances.held(account, asset)).isEqualTo(held.getOrDefault(asset.id, 0L));
             }
         });
     }
 
     @Test
     void shouldKeepTheOtherBalancesWhileItDropsEmptiedOnes() {
-        final AssetRegistry registry = new AssetRegistry();
-        final MutableLong total = new MutableLong();
-        final Account account = new Account(1000, 0, total);
+        final ExchangeState state = new ExchangeState(1, 0);
+        final AssetRegistry registry = state.assets;
+
+        final int account = state.accounts.create(1000);
         for (int id = 1; id <= ASSETS; id++) {
             registry.create(id, id);
-            account.addAvailable(registry.get(id), id);
+            state.balances.addAvailable(account, registry.get(id), id);
         }
         for (int id = 1; id <= ASSETS; id++) {
-            assertThat(account.available(registry.get(id))).isEqualTo(id);
-            account.addAvailable(registry.get(id), -id);
-            assertThat(total.get()).isEqualTo(ASSETS - id);
+            assertThat(state.balances.available(account, registry.get(id))).isEqualTo(id);
+            state.balances.addAvailable(account, registry.get(id), -id);
+            assertThat(state.balances.size()).isEqualTo(ASSETS - id);
         }
     }
 }

@@ -8,7 +8,6 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.Test;
 
 /** Checks that due items are ordered by time and then by id, after any sequence of updates and removals. */
@@ -90,25 +89,26 @@ class DeadlineHeapTest {
 
     @Test
     void shouldRunDueWorkKindByKindUntilNoneIsLeft() {
-        final ExchangeState state = new ExchangeState(1, 0);
+        final BareState bare = new BareState();
+        final ExchangeState state = bare.state;
         final Deadlines deadlines = state.deadlines;
         final List<String> done = new ArrayList<>();
-        final Expiries first = expiriesOf(1);
-        final Expiries second = expiriesOf(2);
-        final Expiries late = expiriesOf(3);
-        final Account account = new Account(7, 0, new MutableLong());
-        final WatchedConnection connection = new WatchedConnection(new Account(8, 1, new MutableLong()), 1);
+        final Expiries first = expiriesOf(bare, 1);
+        final Expiries second = expiriesOf(bare, 2);
+        final Expiries late = expiriesOf(bare, 3);
+        final int account = bare.account;
+        final WatchedConnection connection = new WatchedConnection(state.accounts.create(8), 8, 1);
         deadlines.connections.set(connection, 5);
-        deadlines.deadManTimers.set(account, 1);
+        state.deadManTimers.start(account, 1, false, 1);
         deadlines.expiries.set(second, 9);
         deadlines.expiries.set(first, 9);
         deadlines.expiries.set(late, 11);
-        deadlines.reviews.set(new FirmVolume(account), 2);
+        deadlines.reviews.set(new FirmVolume(account, 7), 2);
         final DueWork work = new DueWork(
                 state,
-                (each, now) -> done.add("order " + each.first().id),
+                (each, now) -> done.add("order " + state.orders.id(each.first())),
                 (each, now) -> {
-                    done.add("account " + each.id);
+                    done.add("account " + state.accounts.id(each.account));
                     deadlines.expiries.set(first, 10);
                 },
                 (each, now) -> done.add("connection"),
@@ -122,11 +122,9 @@ class DeadlineHeapTest {
         assertThat(deadlines.next()).isEqualTo(11);
     }
 
-    private static Expiries expiriesOf(final long orderId) {
-        final EngineOrder order = new EngineOrder();
-        order.id = orderId;
-        final Expiries expiries = new Expiries();
-        expiries.orders.set(order, 0);
+    private static Expiries expiriesOf(final BareState bare, final long orderId) {
+        final Expiries expiries = new Expiries(bare.state.orders);
+        expiries.add(bare.order(orderId));
         return expiries;
     }
 }

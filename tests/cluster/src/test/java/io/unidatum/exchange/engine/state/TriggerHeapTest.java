@@ -9,15 +9,16 @@ class TriggerHeapTest {
 
     @Test
     void shouldKeepItsOrderWhileItShrinks() {
-        final TriggerHeap heap = new TriggerHeap(true);
+        final BareState bare = new BareState();
+        final TriggerHeap heap = new TriggerHeap(bare.state.orders, true);
         for (int ticks = ORDERS; ticks > 0; ticks--) {
-            final EngineOrder order = new EngineOrder();
-            order.stopTicks = ticks;
+            final int order = bare.order(ticks);
+            bare.state.terms.stopTicks(order, ticks);
             heap.add(order);
         }
 
         for (int ticks = 1; ticks <= ORDERS; ticks++) {
-            assertThat(heap.take(ORDERS).stopTicks).isEqualTo(ticks);
+            assertThat(bare.state.terms.stopTicks(heap.take(ORDERS))).isEqualTo(ticks);
         }
         assertThat(heap.size()).isZero();
     }

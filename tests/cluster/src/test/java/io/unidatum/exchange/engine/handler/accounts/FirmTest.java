@@ -17,6 +17,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -259,7 +260,8 @@ class FirmTest {
         EngineFixture.restore(restored, exchange.snapshot());
 
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
-        assertThat(restored.state().accounts.get(sub).limited).isTrue();
+        final ExchangeState state = restored.state();
+        assertThat(state.accounts.isLimited(state.accounts.get(sub))).isTrue();
     }
 
     private Response create(final long master, final String name) {

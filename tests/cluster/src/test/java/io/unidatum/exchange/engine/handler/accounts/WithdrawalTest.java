@@ -17,6 +17,7 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -101,9 +102,9 @@ class WithdrawalTest {
         accept(request(1001, "20"));
         rules("5", "1", "0", true);
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0.1", 1));
-        assertThat(exchange.machine.state().accounts.get(1001).available(asset()))
-                .isEqualTo(d("79.9"));
-        assertThat(exchange.machine.state().accounts.get(2).available(asset())).isZero();
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.balances.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
+        assertThat(state.balances.available(state.accounts.get(2), asset())).isZero();
     }
 
     @Test
@@ -159,12 +160,12 @@ class WithdrawalTest {
         accept(request(1001, "20"));
         accept(request(1001, "10"));
         accept(exchange.trade(1001, c -> c.killSwitch("stop")));
-        assertThat(exchange.machine.state().accounts.get(1001).held(asset())).isEqualTo(d("30.2"));
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.balances.held(state.accounts.get(1001), asset())).isEqualTo(d("30.2"));
         accept(exchange.operate(1002, c -> c.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "")));
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0", 1));
         accept(end(1001, 2, WithdrawalState.FAILED, "0", 0));
-        assertThat(exchange.machine.state().accounts.get(1001).available(asset()))
-                .isEqualTo(d("79.9"));
+        assertThat(state.balances.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
     }
 
     @Test
@@ -174,8 +175,9 @@ class WithdrawalTest {
         accept(request(1001, "39"));
         assertThat(exchange.limit(1001, Side.SELL, "1", "10").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
         accept(exchange.limit(1001, Side.SELL, "0.9", "10"));
-        assertThat(exchange.machine.state().accounts.get(1001).held(asset())).isEqualTo(d("100"));
-        Invariants.check(exchange.machine.state(), "shared");
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.balances.held(state.accounts.get(1001), asset())).isEqualTo(d("100"));
+        Invariants.check(state, "shared");
     }
 
     @Test
@@ -218,7 +220,8 @@ class WithdrawalTest {
                 exchange.send(GATEWAY, exchange.log.get(exchange.log.size() - 1).message());
         assertThat(again.replayed()).isTrue();
         assertThat(again.orderId()).isEqualTo(first.orderId());
-        assertThat(exchange.machine.state().accounts.get(1001).openWithdrawals).isEqualTo(1);
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.details.openWithdrawals(state.accounts.get(1001))).isEqualTo(1);
     }
 
     @Test

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -105,12 +106,13 @@ class FeeScheduleTest {
         exchange.deposit(MAKER, BTC, "1");
         exchange.deposit(TAKER, BTC, "1");
         cross(DEC_BTC, "10", "0.002");
-        assertThat(exchange.machine.state().accounts.get(MAKER).volume).isNull();
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.details.volume(state.accounts.get(MAKER))).isNull();
 
         cross(BTC_USD, "0.001", "50000");
         cross(DEC_BTC, "10", "0.002");
 
-        assertThat(exchange.machine.state().accounts.get(TAKER).volume.before(exchange.now / DAY + 1))
+        assertThat(state.details.volume(state.accounts.get(TAKER)).before(exchange.now / DAY + 1))
                 .isEqualTo(d("1050"));
     }
 

@@ -16,8 +16,8 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -206,11 +206,12 @@ class OcoTest {
                 OcoMessage.of(SELL, "2", "105", "95").preventing(SelfTradePrevention.DECREMENT_AND_CANCEL)));
         assertThat(market.take())
                 .endsWith("cancelled 3 1 SELF_TRADE", "reduced 4 by 1 to 1 SELF_TRADE", "rested 4 1 @ 105");
-        final Account maker = market.exchange.machine.state().accounts.get(MAKER);
-        final Asset dec = market.exchange.machine.state().assets.get(EngineFixture.DEC);
-        assertThat(maker.held(dec)).isEqualTo(d("2"));
+        final ExchangeState state = market.exchange.machine.state();
+        final int maker = state.accounts.get(MAKER);
+        final Asset dec = state.assets.get(EngineFixture.DEC);
+        assertThat(state.balances.held(maker, dec)).isEqualTo(d("2"));
         market.buy("1", "105"); // Order 6. From its first trade, the limit leg's hold is computed on its own.
-        assertThat(maker.held(dec)).isZero();
+        assertThat(state.balances.held(maker, dec)).isZero();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.unidatum.exchange.engine.fixture.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.limit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stopLimit;
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,7 +96,7 @@ class OrderListTest {
         market.sell("6", "94");
 
         assertThat(open(3, 4, 5)).containsOnly("closed");
-        assertThat(state.accounts.get(TRADER).available(state.assets.get(EngineFixture.USD)))
+        assertThat(state.balances.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.USD)))
                 .isEqualTo(d("973.565"));
     }
 
@@ -110,7 +111,7 @@ class OrderListTest {
                 .noneMatch(event -> event.contains("SELF_TRADE"))
                 .contains("cancelled 5 3 OTO");
         assertThat(open(3, 5, 6, 7)).containsOnly("closed");
-        assertThat(state.accounts.get(TRADER).available(state.assets.get(EngineFixture.DEC)))
+        assertThat(state.balances.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.DEC)))
                 .isZero();
     }
 
@@ -259,11 +260,13 @@ class OrderListTest {
     private List<String> open(final long... ids) {
         return LongStream.of(ids)
                 .mapToObj(state.openOrders::get)
-                .map(order -> order == null ? "closed" : order.place() + " " + Decimal8.format(order.leavesQuantity()))
+                .map(order -> order == NO_ORDER
+                        ? "closed"
+                        : state.terms.place(order) + " " + Decimal8.format(state.orders.leavesQuantity(order)))
                 .toList();
     }
 
     private String held(final int asset) {
-        return Decimal8.format(state.accounts.get(TRADER).held(state.assets.get(asset)));
+        return Decimal8.format(state.balances.held(state.accounts.get(TRADER), state.assets.get(asset)));
     }
 }

@@ -16,8 +16,8 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Account;
 import io.unidatum.exchange.engine.state.Asset;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -66,10 +66,11 @@ class QuoteAmountTest {
                 "terms 2 amount 250",
                 "traded 1/2 1 @ 100 BUY fees 0.1/0.2",
                 "cancelled 2 1.35 NO_LIQUIDITY");
-        final Account taker = market.exchange.machine.state().accounts.get(TAKER);
-        final Asset usd = market.exchange.machine.state().assets.get(EngineFixture.USD);
-        assertThat(taker.held(usd)).isZero();
-        assertThat(taker.available(usd)).isEqualTo(d("100000000") - d("100.2"));
+        final ExchangeState state = market.exchange.machine.state();
+        final int taker = state.accounts.get(TAKER);
+        final Asset usd = state.assets.get(EngineFixture.USD);
+        assertThat(state.balances.held(taker, usd)).isZero();
+        assertThat(state.balances.available(taker, usd)).isEqualTo(d("100000000") - d("100.2"));
     }
 
     @Test

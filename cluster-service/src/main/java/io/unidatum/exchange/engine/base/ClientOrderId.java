@@ -1,7 +1,5 @@
-package io.unidatum.exchange.engine.state;
+package io.unidatum.exchange.engine.base;
 
-import io.unidatum.exchange.engine.base.Ascii;
-import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
@@ -13,7 +11,7 @@ public final class ClientOrderId {
     public static final int LENGTH = NewOrderDecoder.clientOrderIdLength();
 
     /** The hash of the empty id, and of no other. */
-    static final int NO_HASH = 0;
+    public static final int NO_HASH = 0;
 
     private long w0;
     private long w1;
@@ -21,10 +19,7 @@ public final class ClientOrderId {
     private long w3;
     private int w4;
 
-    /** The hash that was computed last, and for which account. A new order needs it for its look-up and its entry. */
     private int hash;
-
-    private long hashedAccount;
 
     public ClientOrderId read(final DirectBuffer buffer, final int offset) {
         w0 = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
@@ -62,34 +57,34 @@ public final class ClientOrderId {
         LittleEndian.putInt(bytes, index + 32, w4);
     }
 
-    /** Gives this id to an order that already has its account. */
-    public void copyTo(final AcceptedOrder order, final KeyedHash hashing) {
-        order.clientId0 = w0;
-        order.clientId1 = w1;
-        order.clientId2 = w2;
-        order.clientId3 = w3;
-        order.clientId4 = w4;
-        order.clientHash = hash(hashing, order.account.id);
-    }
-
-    public ClientOrderId copyFrom(final AcceptedOrder order) {
-        w0 = order.clientId0;
-        w1 = order.clientId1;
-        w2 = order.clientId2;
-        w3 = order.clientId3;
-        w4 = order.clientId4;
+    public ClientOrderId set(final long word0, final long word1, final long word2, final long word3, final int word4) {
+        w0 = word0;
+        w1 = word1;
+        w2 = word2;
+        w3 = word3;
+        w4 = word4;
         hash = NO_HASH;
         return this;
     }
 
-    /** Whether this is the order's id. */
-    boolean names(final AcceptedOrder order) {
-        return (w0 ^ order.clientId0
-                        | w1 ^ order.clientId1
-                        | w2 ^ order.clientId2
-                        | w3 ^ order.clientId3
-                        | w4 ^ order.clientId4)
-                == 0;
+    public long word0() {
+        return w0;
+    }
+
+    public long word1() {
+        return w1;
+    }
+
+    public long word2() {
+        return w2;
+    }
+
+    public long word3() {
+        return w3;
+    }
+
+    public int word4() {
+        return w4;
     }
 
     /** Whether the id is zero-padded printable ASCII, possibly empty. */
@@ -108,20 +103,23 @@ public final class ClientOrderId {
     }
 
     public boolean matches(final ClientOrderId other) {
-        return w0 == other.w0 && w1 == other.w1 && w2 == other.w2 && w3 == other.w3 && w4 == other.w4;
+        return matches(other.w0, other.w1, other.w2, other.w3, other.w4);
     }
 
-    /** Returns the key of an account's order with this id in the {@link ClientOrderIndex}. */
-    public int hash(final KeyedHash hashing, final long account) {
-        if (hash == NO_HASH || hashedAccount != account) {
-            rehash(hashing, account);
-        }
-        return hash;
+    public boolean matches(final long word0, final long word1, final long word2, final long word3, final int word4) {
+        return (w0 ^ word0 | w1 ^ word1 | w2 ^ word2 | w3 ^ word3 | w4 ^ word4) == 0;
     }
 
-    private void rehash(final KeyedHash hashing, final long account) {
-        final int mixed = (int) hashing.of(account, w0, w1, w2, w3, w4);
+    /** Computes the key by which an account's order with this id is indexed. Call this after each change. */
+    public ClientOrderId hashFor(final KeyedHash hashing, final long accountId) {
+        final int mixed = (int) hashing.of(accountId, w0, w1, w2, w3, w4);
         hash = isEmpty() ? NO_HASH : mixed == NO_HASH ? 1 : mixed;
-        hashedAccount = account;
+        return this;
+    }
+
+    /** The key that {@link #hashFor} has computed. */
+    public int hash() {
+        assert hash != NO_HASH || isEmpty() : "the id has not been hashed";
+        return hash;
     }
 }

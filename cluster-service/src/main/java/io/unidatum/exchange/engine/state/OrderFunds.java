@@ -1,0 +1,147 @@
+package io.unidatum.exchange.engine.state;
+
+import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+
+import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.base.OrderFlag;
+
+/** Computes the funds that orders must hold for their worst case, and keeps holds and spending limits in step. */
+public final class OrderFunds {
+    private final OrderRecords orders;
+    private final OrderExtras extras;
+    private final SpecialTerms terms;
+    private final ListTerms lists;
+    private final Balances balances;
+    private final SpendingLimitRegistry spendingLimits;
+
+    OrderFunds(final OrderRecords orders, final Balances balances, final SpendingLimitRegistry spendingLimits) {
+        this.orders = orders;
+        this.extras = orders.extras;
+        this.terms = orders.terms;
+        this.lists = orders.lists;
+        this.balances = balances;
+        this.spendingLimits = spendingLimits;
+    }
+
+    /** Returns the hold required for a price and open quantity, or OVERFLOW if it exceeds 63 bits. */
+    public long holdFor(final int order, final long ticks, final long lots) {
+        final Instrument instrument = orders.instrument(order);
+        final long open = instrument.notional(ticks, lots);
+        if (open == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        }
+        final int worstRate = Math.max(orders.makerRate(order), orders.takerRate(order));
+        final long worstCost = Money.add(open, extras.feeWith(order, open, worstRate));
+        if (worstCost == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        }
+        if (orders.hasExtras(order) && orders.isBuy(order)) {
+            final long filled = Money.add(extras.makerNotional(order), extras.takerNotional(order));
+            return Money.add(filled, worstCost) == Money.OVERFLOW ? Money.OVERFLOW : worstCost - extras.fee(order);
+        }
+        // Sides arrive in random order, so a branch would be mispredicted half the time.
+        final long ifSelling = -orders.sideOrdinal(order);
+        return worstCost ^ (worstCost ^ instrument.quantity(lots)) & ifSelling;
+    }
+
+    /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */
+    public long firstHold(final int order) {
+        return terms.isByAmount(order)
+                ? terms.quoteAmount(order)
+                : holdFor(order, orders.price(order), orders.leaves(order));
+    }
+
+    /** Returns the hold currently required: the larger of the order's worst case and that of its other leg. */
+    public long worstHold(final int order) {
+        if (!terms.isByAmount(order)) {
+            return holdWith(order, lists.contains(order) ? lists.promisedLots(order) : 0);
+        }
+        final long spent = extras.makerNotional(order) + extras.takerNotional(order) + extras.fee(order);
+        return orders.leaves(order) == 0 ? 0 : terms.quoteAmount(order) - spent;
+    }
+
+    /** Returns the hold required if the order's entry can still activate the given number of additional lots. */
+    public long holdWith(final int order, final long promisedLots) {
+        final long own = needWith(order, orders.price(order), promisedLots);
+        return terms.isSecondLeg(order) ? own : Math.max(own, needOfOtherLeg(order, promisedLots, own));
+    }
+
+    /** Returns the hold that a tied order's holder would need if the order moved to a new price, or OVERFLOW. */
+    public long tiedHoldAt(final int order, final long ticks) {
+        final long promisedLots = lists.contains(order) ? lists.promisedLots(terms.holder(order)) : 0;
+        final long own = needWith(order, ticks, promisedLots);
+        if (own == Money.OVERFLOW || holdFor(order, ticks, orders.leaves(order)) == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        }
+        return Math.max(own, needOfOtherLeg(order, promisedLots, own));
+    }
+
+    /**
+     * Returns the remaining hold after a fill. A fill can only reduce a buy's worst case. A sell holds just its open
+     * base quantity, and bypasses {@link #holdFor} because price improvement could make its overflow check fail.
+     */
+    public long holdAfterFill(final int order) {
+        if (terms.isByAmount(order)) {
+            return worstHold(order);
+        }
+        return orders.isBuy(order)
+                ? holdFor(order, orders.price(order), orders.leaves(order))
+                : orders.leavesQuantity(order);
+    }
+
+    /** Holds or releases funds so that the order's hold equals its worst-case cost. */
+    public void rehold(final int order) {
+        holdExactly(order, worstHold(order));
+    }
+
+    /** Holds or releases funds of the order's account, so that the order holds the given amount. */
+    public void holdExactly(final int order, final long amount) {
+        balances.hold(orders.account(order), orders.heldAsset(order), amount - orders.hold(order));
+        changeHold(order, amount);
+    }
+
+    /** Changes the order's share of its account's held balance. The balance itself is left to the caller. */
+    public void changeHold(final int order, final long amount) {
+        final KeySpendingLimit limit = spendingLimit(order);
+        if (limit != null) {
+            limit.reserve(amount - orders.hold(order));
+        }
+        orders.hold(order, amount);
+    }
+
+    /** The spending limit that an order is charged to, or null. */
+    public KeySpendingLimit spendingLimit(final int order) {
+        final int number = extras.spendingLimitNumber(order);
+        return number == 0 ? null : spendingLimits.withNumber(number);
+    }
+
+    /** Charges the hold and future fills to another spending limit, or to none if it is null. */
+    public void chargeTo(final int order, final KeySpendingLimit limit) {
+        final KeySpendingLimit before = spendingLimit(order);
+        if (before != null) {
+            before.reserve(-orders.hold(order));
+            extras.spendingLimitNumber(order, 0);
+        }
+        if (limit != null) {
+            limit.reserve(orders.hold(order));
+            extras.spendingLimitNumber(order, limit.number);
+        }
+    }
+
+    /** Attaches an order from a snapshot to a limit whose reserved amount already includes it. */
+    public void restoreCharge(final int order, final KeySpendingLimit limit) {
+        extras.spendingLimitNumber(order, limit.number);
+    }
+
+    private long needOfOtherLeg(final int order, final long promisedLots, final long ifNone) {
+        final int other = terms.linked(order);
+        return other == NO_ORDER ? ifNone : needWith(other, orders.price(other), promisedLots);
+    }
+
+    private long needWith(final int order, final long ticks, final long promisedLots) {
+        final long lots = (orders.has(order, OrderFlag.PENDING) ? 0 : orders.leaves(order)) + promisedLots;
+        return orders.isBuy(order)
+                ? holdFor(order, ticks, lots)
+                : orders.instrument(order).quantity(lots);
+    }
+}

@@ -1,0 +1,502 @@
+package io.unidatum.exchange.engine.state;
+
+import io.unidatum.exchange.book.BookSide;
+import io.unidatum.exchange.book.IndexedOrders;
+import io.unidatum.exchange.book.Prevention;
+import io.unidatum.exchange.engine.base.ClientOrderId;
+import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.base.RecordTable;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.common.TimeInForce;
+
+/**
+ * The orders, as records of two cache lines. Cancelling an unfilled order reads only the first line. Prices are in
+ * ticks and quantities in lots, unless a method says otherwise.
+ *
+ * <pre>
+ * word  bits 0 to 31                   bits 32 to 63
+ *      +------------------------------+------------------------------+
+ *   0  | leaves                                                      |
+ *   1  | price                                                       |
+ *   2  | previous at its price        | next at its price            |
+ *   3  | price level                  | state bits   | instrument    |
+ *   4  | id                                                          |
+ *   5  | hold                                                        |
+ *   6  | account                      | extras                       |
+ *   7  | next in its bucket of ids    | hash of the client order id  |
+ *      +------------------------------+------------------------------+
+ *   8  | client order id, bytes 0 to 31                              |
+ *      :                                                             :
+ *  12  | its bytes 32 to 35           | flags        | type  | TIF   |
+ *  13  | maker rate                   | taker rate                   |
+ *  14  | time of acceptance                                          |
+ *  15  | priority                                                    |
+ *      +------------------------------+------------------------------+
+ * </pre>
+ *
+ * <p>What only some orders need is in side records, which are allocated when they are first written and freed with
+ * their order: {@link OrderExtras}, from there {@link SpecialTerms}, and from there {@link ListTerms}.
+ */
+public final class OrderRecords extends RecordTable implements IndexedOrders {
+    public static final int NO_ORDER = RecordTable.NONE;
+
+    private static final int LEAVES = 0;
+    private static final int PRICE = 1;
+    private static final int QUEUE = 2;
+    private static final int STATE = 3;
+    private static final int ID = 4;
+    private static final int HOLD = 5;
+    private static final int REFERENCES = 6;
+    private static final int INDEXES = 7;
+    private static final int CLIENT_ID = 8;
+    private static final int KIND = 12;
+    private static final int RATES = 13;
+    private static final int ACCEPTED_TIME = 14;
+    private static final int PRIORITY = 15;
+    private static final int WORDS = 16;
+
+    // The upper half of the word STATE.
+    private static final int SIDE_SHIFT = 32;
+    private static final int PREVENTION_SHIFT = 33;
+    private static final long PREVENTION = 3L << PREVENTION_SHIFT;
+    private static final long GUARDED = 1L << 35;
+    private static final long ICEBERG = 1L << 36;
+    private static final long OPEN = 1L << 37;
+    private static final long MAY_REST = 1L << 38;
+    private static final long SPECIAL = 1L << 39;
+    private static final int INSTRUMENT_SHIFT = 48;
+
+    // The upper half of the word KIND.
+    private static final int FLAGS_SHIFT = 32;
+    private static final long FLAGS = 0xffffL << FLAGS_SHIFT;
+    private static final int TYPE_SHIFT = 48;
+    private static final int TIME_IN_FORCE_SHIFT = 56;
+
+    private static final BookSide[] SIDES = BookSide.values();
+    private static final Prevention[] PREVENTIONS = Prevention.values();
+    private static final int BUY_CODE = Side.BUY.value();
+    private static final int LIMIT_CODE = OrderType.LIMIT.value();
+
+    final OrderExtras extras = new OrderExtras(this);
+    final SpecialTerms terms = new SpecialTerms(this, extras);
+    final ListTerms lists = new ListTerms(this, terms);
+
+    private final InstrumentRegistry instruments;
+    private final AccountRecords accounts;
+
+    OrderRecords(final InstrumentRegistry instruments, final AccountRecords accounts) {
+        super(WORDS);
+        this.instruments = instruments;
+        this.accounts = accounts;
+    }
+
+    /** A dense number for an order, by which other tables can be indexed. It is local to this process. */
+    public static int number(final int order) {
+        return order >>> Integer.numberOfTrailingZeros(WORDS);
+    }
+
+    /** Creates a plain order without an id, a hold or fee rates. The caller must {@link #release} it in the end. */
+    public int create(
+            final int account,
+            final Instrument instrument,
+            final int sideOrdinal,
+            final OrderKind kind,
+            final long ticks,
+            final long lots) {
+        final int order = allocate();
+        final long state = (long) sideOrdinal << SIDE_SHIFT | (long) instrument.slot << INSTRUMENT_SHIFT;
+        set(order, LEAVES, lots);
+        set(order, PRICE, ticks);
+        set(order, STATE, kind.mayRest() ? state | MAY_REST : state);
+        set(order, REFERENCES, halves(account, RecordTable.NONE));
+        set(order, KIND, (long) kind.typeCode() << TYPE_SHIFT | (long) kind.timeInForceCode() << TIME_IN_FORCE_SHIFT);
+        return order;
+    }
+
+    /** Frees an order and its side records. It must not be used afterwards. */
+    public void release(final int order) {
+        if (hasExtras(order)) {
+            extras.release(order);
+        }
+        free(order);
+    }
+
+    public long id(final int order) {
+        return get(order, ID);
+    }
+
+    public long acceptedTime(final int order) {
+        return get(order, ACCEPTED_TIME);
+    }
+
+    /** Gives an order its ids and its time of acceptance. The client order id must have been hashed. */
+    public void identify(final int order, final long id, final ClientOrderId clientOrderId, final long time) {
+        set(order, ID, id);
+        set(order, INDEXES, halves(NO_ORDER, clientOrderId.hash()));
+        set(order, CLIENT_ID, clientOrderId.word0());
+        set(order, CLIENT_ID + 1, clientOrderId.word1());
+        set(order, CLIENT_ID + 2, clientOrderId.word2());
+        set(order, CLIENT_ID + 3, clientOrderId.word3());
+        setLow(order, KIND, clientOrderId.word4());
+        set(order, ACCEPTED_TIME, time);
+    }
+
+    /** Returns one of the first four words of the client order id. */
+    public long clientIdWord(final int order, final int index) {
+        return get(order, CLIENT_ID + index);
+    }
+
+    /** Returns the last four bytes of the client order id. */
+    public int clientIdTail(final int order) {
+        return getLow(order, KIND);
+    }
+
+    /** Copies the order's client order id into a reusable one, and returns that. */
+    public ClientOrderId clientOrderId(final int order, final ClientOrderId target) {
+        return target.set(
+                clientIdWord(order, 0),
+                clientIdWord(order, 1),
+                clientIdWord(order, 2),
+                clientIdWord(order, 3),
+                clientIdTail(order));
+    }
+
+    boolean hasClientOrderId(final int order, final ClientOrderId id) {
+        return id.matches(
+                clientIdWord(order, 0),
+                clientIdWord(order, 1),
+                clientIdWord(order, 2),
+                clientIdWord(order, 3),
+                clientIdTail(order));
+    }
+
+    /** The key of the order in the {@link ClientOrderIndex}. */
+    int clientHash(final int order) {
+        return getHigh(order, INDEXES);
+    }
+
+    /** The next order in the same bucket of the {@link OrderIndex}. */
+    int nextInBucket(final int order) {
+        return getLow(order, INDEXES);
+    }
+
+    void nextInBucket(final int order, final int next) {
+        setLow(order, INDEXES, next);
+    }
+
+    public int account(final int order) {
+        return getLow(order, REFERENCES);
+    }
+
+    /** The firm is the owner for the purposes of self-trade prevention, and its master account stands for it. */
+    @Override
+    public long owner(final int order) {
+        return accounts.master(account(order));
+    }
+
+    public Instrument instrument(final int order) {
+        return instruments.inSlot((int) (get(order, STATE) >>> INSTRUMENT_SHIFT));
+    }
+
+    @Override
+    public int sideOrdinal(final int order) {
+        return (int) (get(order, STATE) >>> SIDE_SHIFT) & 1;
+    }
+
+    public BookSide side(final int order) {
+        return SIDES[sideOrdinal(order)];
+    }
+
+    public boolean isBuy(final int order) {
+        return sideOrdinal(order) == 0;
+    }
+
+    /** The order's side as encoded in messages. */
+    public int sideCode(final int order) {
+        return BUY_CODE + sideOrdinal(order);
+    }
+
+    public Side protocolSide(final int order) {
+        return isBuy(order) ? Side.BUY : Side.SELL;
+    }
+
+    public Asset heldAsset(final int order) {
+        return instrument(order).heldAsset(sideOrdinal(order));
+    }
+
+    @Override
+    public long price(final int order) {
+        return get(order, PRICE);
+    }
+
+    /** The price in the protocol's units. */
+    public long protocolPrice(final int order) {
+        return instrument(order).price(price(order));
+    }
+
+    @Override
+    public long leaves(final int order) {
+        return get(order, LEAVES);
+    }
+
+    @Override
+    public void leaves(final int order, final long quantity) {
+        set(order, LEAVES, quantity);
+    }
+
+    /** The open quantity in the protocol's units. */
+    public long leavesQuantity(final int order) {
+        return instrument(order).quantity(leaves(order));
+    }
+
+    /** The total quantity, which is what is open and what has been filled. */
+    public long quantityLots(final int order) {
+        return leaves(order) + extras.filledLots(order);
+    }
+
+    /** The total quantity in the protocol's units. */
+    public long quantity(final int order) {
+        return instrument(order).quantity(quantityLots(order));
+    }
+
+    public OrderStatus openStatus(final int order) {
+        return extras.filledLots(order) == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+    }
+
+    /** Changes the price and open quantity of an order that is not resting. An iceberg is refilled. */
+    public void reopen(final int order, final long ticks, final long lots) {
+        set(order, PRICE, ticks);
+        set(order, LEAVES, lots);
+        if (is(order, ICEBERG)) {
+            terms.visible(order, Math.min(terms.display(order), lots));
+        }
+    }
+
+    /** Makes an order that is not resting an iceberg, unless the display quantity is 0. */
+    public void iceberg(final int order, final long displayLots) {
+        if (displayLots != 0) {
+            mark(order, ICEBERG);
+            terms.display(order, displayLots);
+            terms.visible(order, Math.min(displayLots, leaves(order)));
+        }
+    }
+
+    @Override
+    public long display(final int order) {
+        return is(order, ICEBERG) ? terms.display(order) : 0;
+    }
+
+    @Override
+    public long visible(final int order) {
+        return is(order, ICEBERG) ? terms.visible(order) : leaves(order);
+    }
+
+    @Override
+    public void visible(final int order, final long quantity) {
+        terms.visible(order, quantity);
+    }
+
+    /** The order's share of its account's held balance, in the protocol's units. */
+    public long hold(final int order) {
+        return get(order, HOLD);
+    }
+
+    /** Sets the hold of an order that has not been accepted yet. Afterwards, only {@link OrderFunds} may change it. */
+    public void hold(final int order, final long amount) {
+        set(order, HOLD, amount);
+    }
+
+    public int makerRate(final int order) {
+        return getLow(order, RATES);
+    }
+
+    public int takerRate(final int order) {
+        return getHigh(order, RATES);
+    }
+
+    /** Sets the fee rates of an order without fills; see {@link OrderExtras#changeRates}. */
+    public void rates(final int order, final int makerRate, final int takerRate) {
+        set(order, RATES, halves(makerRate, takerRate));
+    }
+
+    /**
+     * The order's time priority; lower values come first. In the book it is the order's public id, which is replicated
+     * state from encoding version 11 on. In the queue of triggered orders it is local to this process.
+     */
+    public long priority(final int order) {
+        return get(order, PRIORITY);
+    }
+
+    void priority(final int order, final long value) {
+        set(order, PRIORITY, value);
+    }
+
+    public int typeCode(final int order) {
+        return (int) (get(order, KIND) >>> TYPE_SHIFT) & 0xff;
+    }
+
+    public int timeInForceCode(final int order) {
+        return (int) (get(order, KIND) >>> TIME_IN_FORCE_SHIFT);
+    }
+
+    public OrderType type(final int order) {
+        return OrderType.get((short) typeCode(order));
+    }
+
+    public TimeInForce timeInForce(final int order) {
+        return TimeInForce.get((short) timeInForceCode(order));
+    }
+
+    public boolean isLimit(final int order) {
+        return typeCode(order) == LIMIT_CODE;
+    }
+
+    /**
+     * Whether this is a market order, or becomes one when triggered. Such an order has a protection price and never
+     * rests.
+     */
+    public boolean isMarket(final int order) {
+        return !isLimit(order) && !OrderTypes.hasLimitPrice(type(order));
+    }
+
+    /** Whether the order's type has a trigger. */
+    public boolean isConditional(final int order) {
+        return !isLimit(order) && OrderTypes.isConditional(type(order));
+    }
+
+    /** Whether an unmatched remainder rests. True for GTC, GTD and DAY limit orders, including triggered ones. */
+    public boolean mayRest(final int order) {
+        return is(order, MAY_REST);
+    }
+
+    /** The order's bits of {@link OrderFlag}. */
+    public int flags(final int order) {
+        return (int) ((get(order, KIND) & FLAGS) >>> FLAGS_SHIFT);
+    }
+
+    /** Whether the order has any of the given bits of {@link OrderFlag}. */
+    public boolean has(final int order, final int flags) {
+        return isSpecial(order) && (flags(order) & flags) != 0;
+    }
+
+    /** Makes an order that is not resting a special one, with these flags. A reduce-only order becomes guarded. */
+    public void makeSpecial(final int order, final int flags, final Prevention prevention) {
+        addFlags(order, flags);
+        prevention(order, prevention);
+        if (has(order, OrderFlag.REDUCE_ONLY)) {
+            mark(order, GUARDED);
+        }
+    }
+
+    public void addFlags(final int order, final int flags) {
+        markSpecial(order);
+        set(order, KIND, get(order, KIND) | (long) flags << FLAGS_SHIFT & FLAGS);
+    }
+
+    public void removeFlags(final int order, final int flags) {
+        set(order, KIND, get(order, KIND) & ~((long) flags << FLAGS_SHIFT & FLAGS));
+    }
+
+    /** Whether the order may have a flag or a term beyond a plain order's. If not, none of them needs to be read. */
+    public boolean isSpecial(final int order) {
+        return is(order, SPECIAL);
+    }
+
+    void markSpecial(final int order) {
+        mark(order, SPECIAL);
+    }
+
+    @Override
+    public Prevention prevention(final int order) {
+        return PREVENTIONS[preventionOrdinal(order)];
+    }
+
+    public int preventionOrdinal(final int order) {
+        return (int) ((get(order, STATE) & PREVENTION) >>> PREVENTION_SHIFT);
+    }
+
+    public void prevention(final int order, final Prevention prevention) {
+        set(order, STATE, get(order, STATE) & ~PREVENTION | (long) prevention.ordinal() << PREVENTION_SHIFT);
+    }
+
+    @Override
+    public boolean isGuarded(final int order) {
+        return is(order, GUARDED);
+    }
+
+    /** Whether the order is in {@link OpenOrders}. */
+    public boolean isOpen(final int order) {
+        return is(order, OPEN);
+    }
+
+    /** Whether a record of a scan, which may be free, holds an open order. */
+    public boolean holdsOpenOrder(final int record) {
+        return (getUnchecked(record, STATE) & OPEN) != 0;
+    }
+
+    void markOpen(final int order) {
+        mark(order, OPEN);
+    }
+
+    void markClosed(final int order) {
+        set(order, STATE, get(order, STATE) & ~OPEN);
+    }
+
+    public boolean isResting(final int order) {
+        return level(order) != IndexedOrders.NONE;
+    }
+
+    @Override
+    public int level(final int order) {
+        return getLow(order, STATE);
+    }
+
+    @Override
+    public void level(final int order, final int number) {
+        setLow(order, STATE, number);
+    }
+
+    @Override
+    public int previous(final int order) {
+        return getLow(order, QUEUE);
+    }
+
+    @Override
+    public void previous(final int order, final int ahead) {
+        setUnchecked(order, QUEUE, withLow(getUnchecked(order, QUEUE), ahead));
+    }
+
+    @Override
+    public int next(final int order) {
+        return getHigh(order, QUEUE);
+    }
+
+    @Override
+    public void next(final int order, final int behind) {
+        setUnchecked(order, QUEUE, withHigh(getUnchecked(order, QUEUE), behind));
+    }
+
+    /** Whether the order has any side record. */
+    public boolean hasExtras(final int order) {
+        return extrasRecord(order) != RecordTable.NONE;
+    }
+
+    int extrasRecord(final int order) {
+        return getHigh(order, REFERENCES);
+    }
+
+    void extrasRecord(final int order, final int record) {
+        setHigh(order, REFERENCES, record);
+    }
+
+    private boolean is(final int order, final long bit) {
+        return (get(order, STATE) & bit) != 0;
+    }
+
+    private void mark(final int order, final long bit) {
+        set(order, STATE, get(order, STATE) | bit);
+    }
+}
