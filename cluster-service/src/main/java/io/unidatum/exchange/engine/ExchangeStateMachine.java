@@ -2,25 +2,23 @@ package io.unidatum.exchange.engine;
 
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.EngineLimits;
-import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.command.MessageCopy;
 import io.unidatum.exchange.engine.command.SenderCheck;
+import io.unidatum.exchange.engine.command.Session;
 import io.unidatum.exchange.engine.dispatch.AccessPolicy;
-import io.unidatum.exchange.engine.dispatch.BalancesPageWriter;
-import io.unidatum.exchange.engine.dispatch.BatchReader;
 import io.unidatum.exchange.engine.dispatch.CommandClearance;
+import io.unidatum.exchange.engine.dispatch.CommandEvents;
 import io.unidatum.exchange.engine.dispatch.CommandExecutor;
 import io.unidatum.exchange.engine.dispatch.CommandRouter;
 import io.unidatum.exchange.engine.dispatch.DueWork;
 import io.unidatum.exchange.engine.dispatch.GroupExecutor;
 import io.unidatum.exchange.engine.dispatch.GroupResponse;
+import io.unidatum.exchange.engine.dispatch.MessageExecutor;
 import io.unidatum.exchange.engine.dispatch.ResponseWriter;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.events.FirmEvents;
 import io.unidatum.exchange.engine.events.OrderEvents;
 import io.unidatum.exchange.engine.events.OriginWriter;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
-import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.events.TradeEvents;
 import io.unidatum.exchange.engine.handler.admin.RecordStateHashHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
@@ -35,19 +33,12 @@ import io.unidatum.exchange.engine.snapshot.SnapshotReader;
 import io.unidatum.exchange.engine.snapshot.SnapshotWriter;
 import io.unidatum.exchange.engine.snapshot.StateExtractor;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.Principals;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.sbe.common.Role;
-import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
-import io.unidatum.exchange.sbe.order.BatchDecoder;
-import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
-import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
-import io.unidatum.exchange.sbe.order.TestOrderDecoder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -65,22 +56,18 @@ public final class ExchangeStateMachine {
     private static final long NO_SESSION = -1;
     private static final long NANOS_PER_MICRO = 1_000;
 
-    private final MessageCopy copy = new MessageCopy();
-    private final Command command = new Command();
-    private final Outcome outcome = new Outcome();
+    private final Session session = new Session();
     private final ResponseWriter responses = new ResponseWriter();
     private final ExchangeState state;
     private final JournalFramer framer;
     private final CommandRouter router;
-    private final AccessPolicy access;
-    private final CommandClearance clearance;
-    private final CommandExecutor executor;
+    private final CommandEvents events;
+    private final MessageExecutor messages;
     private final GroupExecutor groups;
 
     private final DueWork dueWork;
     private final TriggerCascade cascade;
-    private final BatchReader batch;
-    private final BalancesPageWriter balances;
+
     private final SnapshotWriter snapshotWriter;
     private final SnapshotReader snapshotReader;
     private final RecordStateHashHandler stateHashRecorder;
@@ -105,7 +92,7 @@ public final class ExchangeStateMachine {
         state = new ExchangeState(maxRememberedRequests, hashKey);
         state.onProgress = () -> journal.onProgress(state.time);
         framer = new JournalFramer(journal);
-        final OriginWriter origin = new OriginWriter(command);
+        final OriginWriter origin = new OriginWriter();
         final OrderEvents orderEvents = new OrderEvents(state, framer, origin);
         final SpecialOrderEvents specialEvents = new SpecialOrderEvents(state, framer, origin);
         final FirmEvents firmEvents = new FirmEvents(state, framer, origin);
@@ -118,15 +105,18 @@ public final class ExchangeStateMachine {
         snapshotReader = new SnapshotReader(state, framer, settlement);
         router = new CommandRouter(
                 state, framer, origin, orderEvents, specialEvents, execution, settlement, snapshotWriter);
-        access = new AccessPolicy(state, router, senders);
-        clearance = new CommandClearance(state, framer, origin, router.dueWork(), execution);
-        executor = new CommandExecutor(
-                state, framer, router, access, clearance, cascade, new SpendingEvents(state, framer, origin));
-
-        groups = new GroupExecutor(state, framer, executor, new GroupResponse(responses.buffer()), command, outcome);
         dueWork = router.dueWork();
-        batch = new BatchReader(state, router);
-        balances = new BalancesPageWriter(state);
+        events = new CommandEvents(state, framer, origin);
+        final CommandExecutor executor = new CommandExecutor(
+                state,
+                framer,
+                router,
+                new AccessPolicy(state, router, senders),
+                new CommandClearance(state, events, dueWork, execution),
+                cascade,
+                events);
+        groups = new GroupExecutor(state, framer, executor, new GroupResponse(responses.buffer()), session);
+        messages = new MessageExecutor(state, framer, router, executor, responses, session, this::publishRefusals);
     }
 
     /**
@@ -160,102 +150,11 @@ public final class ExchangeStateMachine {
             final int offset,
             final int length) {
 
-        final long now = advance(timestampNs);
-        responses.clear();
-        command.session(clusterSessionId, principal);
-        if (groups.isGroup(buffer, offset, length)) {
-            return groups.execute(buffer, offset, length);
-        }
-        final DirectBuffer message = copy.of(buffer, offset, length);
-
-        return process(now, message, 0, length);
-    }
-
-    private int process(final long now, final DirectBuffer buffer, final int offset, final int length) {
-        outcome.reset(now);
-        if (!command.read(buffer, offset, length, now)) {
-            return reject(RejectReason.MALFORMED);
-        }
-        if (command.templateId() == ClusterTimeQueryDecoder.TEMPLATE_ID && command.isFixed()) {
-            return responses.writeTime(command, framer.lastSequence());
-        }
-        if (command.templateId() == BatchDecoder.TEMPLATE_ID) {
-            return processBatch();
-        }
-        if (command.templateId() == BalancesQueryDecoder.TEMPLATE_ID) {
-            return processBalancesQuery();
-        }
-        if (command.templateId() == TestOrderDecoder.TEMPLATE_ID) {
-            return processTestOrder();
-        }
-        executor.execute(command, outcome);
-        final int responseLength = responses.writeOutcome(command, outcome);
-        if (state.publishesRefusalOfOrders() && CommandRouter.mayChangeRefusals(command)) {
-            // These events are not the command's, because clients count the events of a mass cancel.
-            beginScheduled(now);
-            router.market().publishAll();
-            endScheduled();
-        }
-        return responseLength;
-    }
-
-    /** Handles BalancesQuery for a principal with any role. The query is read-only, so its outcome is not stored. */
-    private int processBalancesQuery() {
-        if (!command.isFixed() || command.blockLength() < BalancesQueryDecoder.BLOCK_LENGTH) {
-            return reject(RejectReason.MALFORMED);
-        }
-        if (!state.initialised) {
-            return reject(RejectReason.NOT_INITIALISED);
-        }
-        if (!state.hasBalancesQuery()) {
-            return reject(RejectReason.UNSUPPORTED);
-        }
-        if (state.principals.roleOf(command.principal()) == null) {
-            return reject(RejectReason.NOT_AUTHORISED);
-        }
-        return balances.write(command, framer.lastSequence(), responses.buffer());
-    }
-
-    /**
-     * Handles TestOrder by running the order's handler up to the point where it would accept the order. No encoding
-     * version is required: the state is unchanged, exactly as on an older build that rejects the command as malformed.
-     */
-    private int processTestOrder() {
-        if (!command.openTest() || !router.isWellFormed(command)) {
-            return reject(RejectReason.MALFORMED);
-        }
-        // ReplaceOrder can be tested before its encoding version is enabled, because gateways then emulate it with a
-        // test, a cancel and a new order.
-        if (router.isDormant(command) && command.templateId() != ReplaceOrderDecoder.TEMPLATE_ID) {
-            return reject(RejectReason.UNSUPPORTED);
-        }
-        RejectReason reason = access.check(command);
-        if (reason == RejectReason.NONE) {
-            clearance.before(command);
-            reason = router.handle(command, outcome);
-        }
-        return reason == RejectReason.NONE
-                ? responses.writeTested(command, outcome.tested, framer.lastSequence())
-                : reject(reason);
-    }
-
-    /** Executes each command of a batch as if it had been sent on its own. */
-    private int processBatch() {
-        final long now = command.now();
-        if (!batch.read(command)) {
-            return reject(RejectReason.MALFORMED);
-        }
-        if (state.initialised && !state.hasBatches()) {
-            return reject(RejectReason.UNSUPPORTED);
-        }
-        int responseLength = 0;
-        for (int i = batch.count(); i > 0; i--) {
-
-            final int offset = batch.offset();
-            final int length = batch.next();
-            responseLength = process(now, batch.buffer(), offset, length);
-        }
-        return responseLength;
+        advance(timestampNs);
+        session.set(clusterSessionId, principal);
+        return groups.isGroup(buffer, offset, length)
+                ? groups.execute(buffer, offset, length)
+                : messages.execute(buffer, offset, length);
     }
 
     /**
@@ -283,11 +182,10 @@ public final class ExchangeStateMachine {
      */
     public void onSessionClosed(final long timestampNs, final long clusterSessionId) {
         final long now = advance(timestampNs);
-        command.clear(now);
-        framer.begin(now, state.encodingVersion);
+        events.beginOwn(now);
         router.connectionWatch().onSessionClosed(clusterSessionId, now);
         cascade.run();
-        executor.endEvents();
+        events.end();
     }
 
     /**
@@ -304,11 +202,10 @@ public final class ExchangeStateMachine {
         final long now = Math.max(state.time, timestampNs);
         // A sender cannot know which of its commands were lost, so all its numbers are in doubt.
         state.senders.clear();
-        command.clear(now);
         framer.skipTo(now / NANOS_PER_MICRO);
-        framer.begin(now, state.encodingVersion);
-        stateHashRecorder.onCommand(command, outcome);
-        framer.end();
+        events.beginOwn(now);
+        stateHashRecorder.record();
+        events.end();
     }
 
     /**
@@ -329,10 +226,9 @@ public final class ExchangeStateMachine {
         if (!state.deadlines.awaitsClients()) {
             return;
         }
-        command.clear(timestampNs);
-        framer.begin(timestampNs, state.encodingVersion);
+        events.beginOwn(timestampNs);
         router.prolong(gapNs);
-        framer.end();
+        events.end();
     }
 
     /**
@@ -540,18 +436,19 @@ public final class ExchangeStateMachine {
     }
 
     private void beginScheduled(final long now) {
-        command.clear(now);
         state.commandNumber++;
-        framer.begin(now, state.encodingVersion);
+        events.beginOwn(now);
     }
 
     private void endScheduled() {
         cascade.run();
-        executor.endEvents();
+        events.end();
     }
 
-    private int reject(final RejectReason reason) {
-        outcome.reject(reason);
-        return responses.writeOutcome(command, outcome);
+    /** These events do not belong to the command, because clients count the events of a mass cancel. */
+    private void publishRefusals() {
+        beginScheduled(state.time);
+        router.market().publishAll();
+        endScheduled();
     }
 }

@@ -169,9 +169,10 @@ public final class IndexedBook {
      * Puts an order at the back of its level without matching it.
      *
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
+     * @param sideOrdinal the ordinal of its side.
      */
-    public void rest(final int order) {
-        ladders[orders.sideOrdinal(order)].append(order);
+    public void rest(final int order, final int sideOrdinal) {
+        ladders[sideOrdinal].append(order);
     }
 
     /**
@@ -245,6 +246,27 @@ public final class IndexedBook {
      */
     public long openQuantity(final BookSide side) {
         return ladder(side).quantity();
+    }
+
+    /**
+     * As {@link #openQuantity(BookSide)}.
+     *
+     * @param sideOrdinal the ordinal of the side.
+     * @return the quantity in the caller's unit.
+     */
+    public long openQuantity(final int sideOrdinal) {
+        return ladders[sideOrdinal].quantity();
+    }
+
+    /**
+     * Returns whether an order would meet a resting one, without reading any order.
+     *
+     * @param sideOrdinal the ordinal of the order's side.
+     * @param worstPrice its limit.
+     * @return false if {@link #match} would do nothing.
+     */
+    public boolean wouldMatch(final int sideOrdinal, final long worstPrice) {
+        return ladders[1 - sideOrdinal].reaches(worstPrice);
     }
 
     /**

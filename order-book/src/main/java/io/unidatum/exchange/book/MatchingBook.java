@@ -146,7 +146,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
      */
     public void rest(final T order) {
-        core.rest(orders.add(order));
+        core.rest(orders.add(order), order.sideOrdinal);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.protocol;
 
+import java.lang.ref.Reference;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 
 /**
  * The 64-bit chained hash of journal frames and snapshot messages, version 1: a multiply-fold hash in the manner of
@@ -24,14 +26,10 @@ public final class ChainHash {
 
     /** Extends a chained hash with zero or more bytes. */
     public static long extend(final long previous, final DirectBuffer buffer, final int offset, final int length) {
-        long hash = previous ^ P0;
-        int index = offset;
-        int remaining = length;
-        while (remaining >= 16) {
-            hash = fold(word(buffer, index) ^ P1, word(buffer, index + 8) ^ hash);
-            index += 16;
-            remaining -= 16;
-        }
+        final int whole = length & -16;
+        long hash = extendByBlocks(previous ^ P0, buffer, offset, whole);
+        final int index = offset + whole;
+        final int remaining = length - whole;
 
         long low = 0;
         long high = 0;
@@ -47,6 +45,25 @@ public final class ChainHash {
         hash = fold(low ^ P2, high ^ hash);
 
         return fold(hash ^ P3, length ^ P1);
+    }
+
+    /** Reads the buffer's memory directly, because the compiler would reload the buffer's fields for each word. */
+    private static long extendByBlocks(
+            final long previous, final DirectBuffer buffer, final int offset, final int length) {
+        buffer.boundsCheck(offset, length);
+        final byte[] array = buffer.byteArray();
+        final long end = buffer.addressOffset() + offset + length;
+        long hash = previous;
+        for (long address = end - length; address < end; address += 16) {
+            hash = fold(wordAt(array, address) ^ P1, wordAt(array, address + 8) ^ hash);
+        }
+        Reference.reachabilityFence(buffer);
+        return hash;
+    }
+
+    private static long wordAt(final byte[] array, final long address) {
+        final long word = UnsafeApi.getLong(array, address);
+        return ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? word : Long.reverseBytes(word);
     }
 
     private static long word(final DirectBuffer buffer, final int index) {

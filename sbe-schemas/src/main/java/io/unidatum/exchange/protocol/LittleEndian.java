@@ -1,12 +1,15 @@
 package io.unidatum.exchange.protocol;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.ByteOrder;
 import org.agrona.UnsafeApi;
 
 /**
  * Accesses little-endian values in a byte array. The most frequent messages use this instead of an SBE codec. The JIT
  * compiler must assume that a buffer's memory can alias any heap object, so with a codec it reloads all values held
- * in registers after each field.
+ * in registers after each field. It assumes the same here unless it knows that the array is not null, which is why that
+ * is checked.
  *
  * <p>There are no bounds checks: callers must make sure that the array has room for the whole message.
  */
@@ -17,38 +20,67 @@ public final class LittleEndian {
     private LittleEndian() {}
 
     public static long getLong(final byte[] bytes, final int index) {
-        final long value = UnsafeApi.getLong(bytes, BASE + index);
+        final long value = UnsafeApi.getLong(requireNonNull(bytes), BASE + index);
         return IS_NATIVE ? value : Long.reverseBytes(value);
     }
 
     public static int getInt(final byte[] bytes, final int index) {
-        final int value = UnsafeApi.getInt(bytes, BASE + index);
+        final int value = UnsafeApi.getInt(requireNonNull(bytes), BASE + index);
         return IS_NATIVE ? value : Integer.reverseBytes(value);
     }
 
     public static int getUnsignedShort(final byte[] bytes, final int index) {
-        final short value = UnsafeApi.getShort(bytes, BASE + index);
+        final short value = UnsafeApi.getShort(requireNonNull(bytes), BASE + index);
         return Short.toUnsignedInt(IS_NATIVE ? value : Short.reverseBytes(value));
     }
 
     public static int getUnsignedByte(final byte[] bytes, final int index) {
-        return UnsafeApi.getByte(bytes, BASE + index) & 0xff;
+        return UnsafeApi.getByte(requireNonNull(bytes), BASE + index) & 0xff;
     }
 
     public static void putLong(final byte[] bytes, final int index, final long value) {
-        UnsafeApi.putLong(bytes, BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
+        UnsafeApi.putLong(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
     }
 
     public static void putInt(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putInt(bytes, BASE + index, IS_NATIVE ? value : Integer.reverseBytes(value));
+        UnsafeApi.putInt(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Integer.reverseBytes(value));
     }
 
     public static void putShort(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putShort(bytes, BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
+        UnsafeApi.putShort(
+                requireNonNull(bytes), BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
     }
 
     public static void putByte(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putByte(bytes, BASE + index, (byte) value);
+        UnsafeApi.putByte(requireNonNull(bytes), BASE + index, (byte) value);
+    }
+
+    /** As {@link #putLong(byte[], int, long)}. With a long index, a constant offset becomes part of the instruction. */
+    public static void putLong(final byte[] bytes, final long index, final long value) {
+        UnsafeApi.putLong(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
+    }
+
+    /** As {@link #putShort(byte[], int, int)}, with a long index. */
+    public static void putShort(final byte[] bytes, final long index, final int value) {
+        UnsafeApi.putShort(
+                requireNonNull(bytes), BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
+    }
+
+    /** As {@link #putByte(byte[], int, int)}, with a long index. */
+    public static void putByte(final byte[] bytes, final long index, final int value) {
+        UnsafeApi.putByte(requireNonNull(bytes), BASE + index, (byte) value);
+    }
+
+    /** As {@link #getLong(byte[], int)}, with a long index. */
+    public static long getLong(final byte[] bytes, final long index) {
+        final long value = UnsafeApi.getLong(requireNonNull(bytes), BASE + index);
+        return IS_NATIVE ? value : Long.reverseBytes(value);
+    }
+
+    /** As {@link #getInt(byte[], int)}, with a long index. */
+    public static int getInt(final byte[] bytes, final long index) {
+        final int value = UnsafeApi.getInt(requireNonNull(bytes), BASE + index);
+        return IS_NATIVE ? value : Integer.reverseBytes(value);
     }
 
     /** Packs an SBE message header into one word. */

@@ -1,12 +1,15 @@
 package io.unidatum.exchange.protocol;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getInt;
 import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 import static io.unidatum.exchange.protocol.LittleEndian.putByte;
+import static io.unidatum.exchange.protocol.LittleEndian.putInt;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
 import java.util.Arrays;
 import java.util.Objects;
+import org.agrona.BitUtil;
 
 /**
  * Packs a series of SBE messages, so that each states only how it differs from the previous message of its type. It
@@ -40,16 +43,25 @@ public final class MessagePacker {
     static final int MARKED = 0x80;
     static final int PAIR_LENGTH = 2 * Long.BYTES;
 
-    /** The additional cache line keeps the slots out of each other's cache sets. */
-    private static final int SLOT_LENGTH = MAX_MESSAGE_LENGTH + 64;
+    /**
+     * A slot has the previous message of its type, and that message's length just before it. The additional cache line
+     * also keeps the slots out of each other's cache sets.
+     */
+    private static final int SLOT_LENGTH = MAX_MESSAGE_LENGTH + BitUtil.CACHE_LINE_LENGTH;
 
-    private final byte[] previous = new byte[SLOTS * SLOT_LENGTH];
-    private final int[] lengths = new int[SLOTS];
+    /** The control byte of a pair that needs all of its bytes. */
+    private static final int ALL_BYTES = 0x88;
+
+    /** The result, followed by the slots. One array takes fewer registers in the code that packs events. */
     private final byte[] bytes;
+
+    private final int firstSlot;
     private final int start;
     private final int capacity;
-    private int limit;
-    private int lastTag;
+    private long limit;
+    private long lastTag;
+    private long controls;
+    private long slotStart;
     private int count;
 
     /**
@@ -60,7 +72,8 @@ public final class MessagePacker {
      */
     public MessagePacker(final int start, final int capacity) {
         // Each word is written whole, and its unused bytes are overwritten by whatever follows.
-        this.bytes = new byte[capacity + Long.BYTES];
+        this.firstSlot = BitUtil.align(capacity + Long.BYTES + Integer.BYTES, Long.BYTES);
+        this.bytes = new byte[firstSlot + SLOTS * SLOT_LENGTH];
         this.start = start;
         this.capacity = capacity;
         limit = start;
@@ -73,7 +86,9 @@ public final class MessagePacker {
 
     /** Starts a new series, which does not refer to earlier messages. */
     public void clear() {
-        Arrays.fill(lengths, 0);
+        for (int slot = 0; slot < SLOTS; slot++) {
+            putInt(bytes, firstSlot + slot * SLOT_LENGTH - Integer.BYTES, 0);
+        }
         limit = start;
         count = 0;
     }
@@ -93,30 +108,58 @@ public final class MessagePacker {
         if (length < MIN_MESSAGE_LENGTH || length > MAX_MESSAGE_LENGTH || !hasRoomFor(length)) {
             throw new IllegalArgumentException("cannot pack a message of " + length + " bytes after " + limit);
         }
-        final int slot = (int) (getLong(message, offset) >>> Short.SIZE) & SLOTS - 1;
-        final byte[] to = bytes;
-        final byte[] before = previous;
-        int base = slot * SLOT_LENGTH;
-        int control = putTag(slot, length);
-        int data = control + pairs(length);
+        begin((int) (getLong(message, offset) >>> Short.SIZE), length);
         final int end = offset + length;
-        for (int at = offset; at < end; at += PAIR_LENGTH, base += PAIR_LENGTH) {
-            final boolean isWhole = at + PAIR_LENGTH <= end;
-            final long first = isWhole ? getLong(message, at) : paddedWord(message, at, end);
-            final long second = isWhole ? getLong(message, at + Long.BYTES) : paddedWord(message, at + Long.BYTES, end);
-            final long firstChange = first ^ getLong(before, base);
-            final long secondChange = second ^ getLong(before, base + Long.BYTES);
-            final int firstLength = significantBytes(firstChange);
-            final int secondLength = significantBytes(secondChange);
-            putLong(before, base, first);
-            putLong(before, base + Long.BYTES, second);
-            putByte(to, control++, firstLength | secondLength << 4);
-            putLong(to, data, firstChange);
-            putLong(to, data + firstLength, secondChange);
-            data += firstLength + secondLength;
+        for (int pair = 0, at = offset; at < end; pair++, at += PAIR_LENGTH) {
+            put(pair, paddedWord(message, at, end), paddedWord(message, at + Long.BYTES, end));
         }
-        limit = data;
+    }
+
+    /**
+     * Begins a message whose words the caller has at hand, so that it need not be encoded first. Nothing is checked:
+     * the caller must make sure that there is {@link #hasRoomFor room} for it, and then {@link #put} all its pairs.
+     */
+    public void begin(final int templateId, final int length) {
+        final int slot = templateId & SLOTS - 1;
+        final long tag = limit;
+        slotStart = (long) firstSlot + slot * SLOT_LENGTH;
+        lastTag = tag;
         count++;
+        if (getInt(bytes, slotStart - Integer.BYTES) == length) {
+            putByte(bytes, tag, slot);
+            controls = tag + 1;
+        } else {
+            changeLength(slot, length);
+        }
+        limit = controls + pairs(length);
+    }
+
+    /**
+     * Packs the next 16 bytes of the message that has been {@linkplain #begin begun}.
+     *
+     * @param pair counts from 0, which begins with the SBE header.
+     * @param first the pair's first eight bytes, as a little-endian word. Bytes beyond the message must be zero.
+     */
+    public void put(final int pair, final long first, final long second) {
+        final byte[] to = bytes;
+        final long previous = slotStart + (long) pair * PAIR_LENGTH;
+        final long firstChange = first ^ getLong(to, previous);
+        putLong(to, previous, first);
+        putLong(to, limit, firstChange);
+        final int firstZeros = Long.numberOfLeadingZeros(firstChange) >>> 3;
+        final long middle = limit - firstZeros;
+
+        final long secondChange = second ^ getLong(to, previous + Long.BYTES);
+        putLong(to, previous + Long.BYTES, second);
+        putLong(to, middle + Long.BYTES, secondChange);
+        final int secondZeros = Long.numberOfLeadingZeros(secondChange) >>> 3;
+        putByte(to, controls + pair, ALL_BYTES - (firstZeros + (secondZeros << 4)));
+        limit = middle - secondZeros + PAIR_LENGTH;
+    }
+
+    /** Copies the message that was added last, as it was before packing. */
+    public void copyLast(final byte[] target, final int offset) {
+        System.arraycopy(bytes, (int) slotStart, target, offset, getInt(bytes, slotStart - Integer.BYTES));
     }
 
     /** Marks the message that was added last. */
@@ -124,7 +167,7 @@ public final class MessagePacker {
         if (count == 0) {
             throw new IllegalStateException("there is no message to mark");
         }
-        bytes[lastTag] |= (byte) MARKED;
+        bytes[(int) lastTag] |= (byte) MARKED;
     }
 
     /** The array that holds the result from index 0. It is the same for the packer's whole life. */
@@ -134,7 +177,7 @@ public final class MessagePacker {
 
     /** The length of the result, including the bytes that were left free. */
     public int length() {
-        return limit;
+        return (int) limit;
     }
 
     /** The number of messages in the series. */
@@ -146,18 +189,13 @@ public final class MessagePacker {
         return (length + PAIR_LENGTH - 1) >>> 4;
     }
 
-    /** Writes the tag and, if needed, the length. Returns the index of the control bytes. */
-    private int putTag(final int slot, final int length) {
-        lastTag = limit;
-        if (lengths[slot] == length) {
-            putByte(bytes, limit, slot);
-            return limit + 1;
-        }
-        lengths[slot] = length;
-        Arrays.fill(previous, slot * SLOT_LENGTH, slot * SLOT_LENGTH + pairs(length) * PAIR_LENGTH, (byte) 0);
+    /** Writes a tag with a length, after which the slot's previous message counts as all zeros. */
+    private void changeLength(final int slot, final int length) {
+        putInt(bytes, (int) slotStart - Integer.BYTES, length);
+        Arrays.fill(bytes, (int) slotStart, (int) slotStart + pairs(length) * PAIR_LENGTH, (byte) 0);
         putByte(bytes, limit, slot | HAS_LENGTH);
         putShort(bytes, limit + 1, length);
-        return limit + 1 + Short.BYTES;
+        controls = limit + 1 + Short.BYTES;
     }
 
     /** Reads a word as if zeros followed the message, without reading past its end. */
@@ -167,9 +205,5 @@ public final class MessagePacker {
         }
         final int missing = Math.max(0, at + Long.BYTES - end);
         return getLong(message, at - missing) >>> missing * Byte.SIZE;
-    }
-
-    private static int significantBytes(final long word) {
-        return (Long.SIZE + Byte.SIZE - 1 - Long.numberOfLeadingZeros(word)) >>> 3;
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.protocol;
 
+import static io.unidatum.exchange.protocol.LittleEndian.getInt;
 import static io.unidatum.exchange.protocol.LittleEndian.getLong;
-import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedByte;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 import static io.unidatum.exchange.protocol.MessagePacker.HAS_LENGTH;
 import static io.unidatum.exchange.protocol.MessagePacker.MARKED;
@@ -28,6 +28,13 @@ public final class MessageUnpacker {
     private static final int INVALID = -1;
     private static final int NIBBLE_BITS = 4;
 
+    private static final long ONE_PER_NIBBLE = 0x1111_1111_1111_1111L;
+    private static final long LOW_BITS_OF_NIBBLES = 7 * ONE_PER_NIBBLE;
+
+    // A message's place has its offset in the output in the upper half, then its mark, and its length.
+    private static final int MARK_SHIFT = 16;
+    private static final long NO_PLACE = 0;
+
     /** The mask for each number of data bytes that a control byte can express; only 0 to 8 are valid. */
     private static final long[] MASKS = new long[16];
 
@@ -37,14 +44,15 @@ public final class MessageUnpacker {
         }
     }
 
-    private final int[] previousInSlot = new int[SLOTS];
+    private final long[] previousInSlot = new long[SLOTS];
     private final int maxPackedLength;
     private final byte[] input;
     private final byte[] output;
     private final UnsafeBuffer buffer;
-    private final int[] offsets;
-    private final int[] lengths;
-    private final boolean[] marks;
+    private final long[] places;
+
+    /** The offset in the output at which the next message begins. */
+    private int next;
 
     /** Creates an unpacker for series of up to this many messages and packed bytes. */
     public MessageUnpacker(final int maxCount, final int maxPackedLength) {
@@ -53,9 +61,7 @@ public final class MessageUnpacker {
         // Each pair of words takes a control byte, which bounds the output.
         output = new byte[FIRST_MESSAGE + Math.min(maxCount * MAX_MESSAGE_LENGTH, maxPackedLength * PAIR_LENGTH)];
         buffer = new UnsafeBuffer(output);
-        offsets = new int[maxCount];
-        lengths = new int[maxCount];
-        marks = new boolean[maxCount];
+        places = new long[maxCount];
     }
 
     /**
@@ -64,19 +70,18 @@ public final class MessageUnpacker {
      * @return false unless the bytes are exactly this many packed messages, within the unpacker's limits.
      */
     public boolean unpack(final DirectBuffer source, final int offset, final int length, final int count) {
-        if (length < 0 || length > maxPackedLength || count < 0 || count > offsets.length) {
+        if (length < 0 || length > maxPackedLength || count < 0 || count > places.length) {
             return false;
         }
         source.getBytes(offset, input, 0, length);
-        Arrays.fill(previousInSlot, INVALID);
+        Arrays.fill(previousInSlot, NO_PLACE);
+        next = FIRST_MESSAGE;
         int at = 0;
-        int to = FIRST_MESSAGE;
         for (int i = 0; i < count; i++) {
-            at = unpackMessage(i, at, length, to);
+            at = unpackMessage(i, at, length);
             if (at == INVALID || at > length) {
                 return false;
             }
-            to += MessagePacker.pairs(lengths[i]) * PAIR_LENGTH;
         }
         return at == length;
     }
@@ -88,66 +93,78 @@ public final class MessageUnpacker {
 
     /** The offset of a message's SBE header in the {@link #buffer}. */
     public int offset(final int index) {
-        return offsets[index];
+        return offsetOf(places[index]);
     }
 
     /** The length of a message, including its SBE header. */
     public int length(final int index) {
-        return lengths[index];
+        return lengthOf(places[index]);
     }
 
     public boolean isMarked(final int index) {
-        return marks[index];
+        return (places[index] >>> MARK_SHIFT & MARKED) != 0;
     }
 
     /** Returns the input position after the message, or INVALID. */
-    private int unpackMessage(final int index, final int start, final int end, final int to) {
-        final int tag = getUnsignedByte(input, start);
-        final int slot = tag & SLOTS - 1;
-        final int previous = previousInSlot[slot];
-        final boolean hasLength = (tag & HAS_LENGTH) != 0;
-        if ((tag & ~(MARKED | HAS_LENGTH)) != slot || !hasLength && previous == INVALID) {
+    private int unpackMessage(final int index, final int start, final int end) {
+        final int head = getInt(input, start);
+        final int slot = head & SLOTS - 1;
+        long previous = previousInSlot[slot];
+        int control = start + 1;
+        if ((head & ~MARKED & 0xff) == (slot | HAS_LENGTH)) {
+            // The previous message counts as zeros, with which the output begins.
+            previous = (char) (head >>> Byte.SIZE);
+            control += Short.BYTES;
+        } else if ((head & ~MARKED & 0xff) != slot) {
             return INVALID;
         }
-        final int length = hasLength ? (int) getLong(input, start + 1) & 0xffff : lengths[previous];
-        final int control = start + 1 + (hasLength ? Short.BYTES : 0);
-        final int data = control + MessagePacker.pairs(length);
-        if (length < MIN_MESSAGE_LENGTH || length > MAX_MESSAGE_LENGTH || data > end) {
+        final int length = lengthOf(previous);
+        final int pairs = MessagePacker.pairs(length);
+        if (length < MIN_MESSAGE_LENGTH || length > MAX_MESSAGE_LENGTH || control + pairs > end) {
             return INVALID;
         }
-        final int base = hasLength ? 0 : offsets[previous];
-        previousInSlot[slot] = index;
-        offsets[index] = to;
-        lengths[index] = length;
-        marks[index] = (tag & MARKED) != 0;
-        return unpackWords(control, data, base, to);
+        final int to = next;
+        final long place = (long) to << Integer.SIZE | (head & MARKED) << MARK_SHIFT | length;
+        previousInSlot[slot] = place;
+        places[index] = place;
+        next = to + pairs * PAIR_LENGTH;
+        System.arraycopy(output, offsetOf(previous), output, to, pairs * PAIR_LENGTH);
+        return changeWords(control, control + pairs, to);
     }
 
-    /** Copies the previous message, and changes only the words that have data bytes. Most words have none. */
-    private int unpackWords(final int firstControl, final int firstData, final int base, final int to) {
+    /** Changes those words of a copy of the previous message that have data bytes. Most words have none. */
+    private int changeWords(final long firstControl, final long firstData, final long to) {
         final byte[] from = input;
         final byte[] words = output;
-        System.arraycopy(words, base, words, to, (firstData - firstControl) * PAIR_LENGTH);
-        int data = firstData;
-        int excess = 0;
-        for (int control = firstControl; control < firstData; control += Long.BYTES) {
-            final long counts = getLong(from, control) & MASKS[Math.min(firstData - control, Long.BYTES)];
-            final int firstWord = (control - firstControl) * PAIR_LENGTH;
-            for (long changed = nonZeroNibbles(counts); changed != 0; changed &= changed - 1) {
+        long data = firstData;
+        long firstWord = to;
+        long control = firstControl;
+        do {
+            final long counts = getLong(from, control) & MASKS[(int) Math.min(firstData - control, Long.BYTES) & 0xf];
+            final long hasLowBits = (counts & LOW_BITS_OF_NIBBLES) + LOW_BITS_OF_NIBBLES >>> NIBBLE_BITS - 1;
+            final long hasHighBit = counts >>> NIBBLE_BITS - 1;
+            if ((hasLowBits & hasHighBit & ONE_PER_NIBBLE) != 0) {
+                return INVALID;
+            }
+            for (long changed = (hasLowBits | hasHighBit) & ONE_PER_NIBBLE; changed != 0; changed &= changed - 1) {
                 final int shift = Long.numberOfTrailingZeros(changed);
                 final int length = (int) (counts >>> shift) & 0xf;
-                final int word = firstWord + shift * (Long.BYTES / NIBBLE_BITS);
-                putLong(words, to + word, getLong(words, base + word) ^ getLong(from, data) & MASKS[length]);
-                excess |= Long.BYTES - length;
+                final long word = firstWord + (long) shift * (Long.BYTES / NIBBLE_BITS);
+                putLong(words, word, getLong(words, word) ^ getLong(from, data) & MASKS[length]);
                 data += length;
             }
-        }
-        return excess < 0 ? INVALID : data;
+            firstWord += Long.BYTES * PAIR_LENGTH;
+            control += Long.BYTES;
+        } while (control < firstData);
+        return (int) data;
     }
 
-    /** Returns the lowest bit of each group of four bits that is not zero. */
-    private static long nonZeroNibbles(final long bits) {
-        final long halves = bits | bits >>> 2;
-        return (halves | halves >>> 1) & 0x1111_1111_1111_1111L;
+    /** Keeps 1 to 8 of the low bytes of a word. */
+    private static int offsetOf(final long place) {
+        return (int) (place >>> Integer.SIZE);
+    }
+
+    private static int lengthOf(final long place) {
+        return (char) place;
     }
 }

@@ -31,7 +31,7 @@ public final class ClientOrderId {
         return this;
     }
 
-    public ClientOrderId read(final byte[] bytes, final int index) {
+    public ClientOrderId read(final byte[] bytes, final long index) {
         w0 = LittleEndian.getLong(bytes, index);
         w1 = LittleEndian.getLong(bytes, index + 8);
         w2 = LittleEndian.getLong(bytes, index + 16);

@@ -20,6 +20,7 @@ public final class HashIndex {
     /** The high bit of a tag, which is set if its slot is occupied. */
     private static final long OCCUPIED = ONE_PER_LANE << 7;
 
+    private static final long LAST_LANE = Long.highestOneBit(OCCUPIED);
     private static final long TAG_BITS = OCCUPIED - ONE_PER_LANE;
     private static final int OVERFLOW_SHIFT = LANES * Byte.SIZE;
     /** An overflow count that reaches this value is no longer exact, and so never changes again. */
@@ -61,6 +62,18 @@ public final class HashIndex {
     /** Prefetches the control word of a hash; see {@code Lookahead}. */
     public long touch(final long hash) {
         return controls[(int) hash & mask];
+    }
+
+    /** Prefetches the slot that {@link #add} will most likely write. Call {@link #touch} first. */
+    public long touchFreeSlot(final long hash) {
+        final int bucket = (int) hash & mask;
+        return slots[slot(bucket, firstLane(~controls[bucket] & OCCUPIED | LAST_LANE))];
+    }
+
+    /** Returns the number that {@link #first} will most likely find. It is 0 or a number that was once added. */
+    public int likely(final long hash) {
+        final int bucket = (int) hash & mask;
+        return (int) slots[slot(bucket, firstLane(matches(controls[bucket], (int) hash) | LAST_LANE))];
     }
 
     /** Adds a record number, which must not be negative. */

@@ -74,6 +74,9 @@ public final class Money {
 
     /** The fee on one notional, rounded up as in {@link #fee(long, int, long, int, long, int)}. */
     public static long fee(final long notional, final int rate) {
+        if (notional >>> SMALL_NOTIONAL_BITS == 0) {
+            return roundUp(notional * rate);
+        }
         final long whole = notional / PARTS_PER_MILLION;
         return whole * rate + roundUp((notional - whole * PARTS_PER_MILLION) * rate);
     }

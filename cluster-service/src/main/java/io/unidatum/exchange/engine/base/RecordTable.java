@@ -1,7 +1,10 @@
 package io.unidatum.exchange.engine.base;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Objects;
+import org.agrona.UnsafeApi;
 
 /**
  * Stores records of a fixed number of 64-bit words in flat arrays. A subclass owns the layout of its records, and gives
@@ -11,7 +14,8 @@ import java.util.BitSet;
  * <p>A record is addressed by the index of its first word. The table grows by pages of 4 MiB and never copies a full
  * page, so the pause does not depend on its size. Only the first page starts small.
  *
- * <p>With assertions enabled, reading or writing a record that is not in use fails. Not thread safe.
+ * <p>Words are accessed without bounds checks, which would take more instructions than the accesses. With assertions
+ * enabled, reading or writing a record that is not in use fails. Not thread safe.
  */
 public abstract class RecordTable {
     /** The index of no record. Its words exist, and may be read and written by the methods that do not check. */
@@ -19,7 +23,7 @@ public abstract class RecordTable {
 
     private static final boolean IS_CHECKED = RecordTable.class.desiredAssertionStatus();
 
-    private static final int PAGE_BITS = 19;
+    private static final int PAGE_BITS = 21;
     private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
     private static final int ARRAY_HEADER_WORDS = 2;
     private static final int PAGE_WORDS = (1 << PAGE_BITS) - ARRAY_HEADER_WORDS;
@@ -35,6 +39,11 @@ public abstract class RecordTable {
     private static final int MAX_RECENT = 256;
     private static final long LOW_HALF = 0xffff_ffffL;
 
+    private static final long BASE = UnsafeApi.arrayBaseOffset(long[].class);
+    private static final boolean IS_LITTLE_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
+    private static final long LOW_BASE = BASE + (IS_LITTLE_ENDIAN ? 0 : Integer.BYTES);
+    private static final long HIGH_BASE = BASE + (IS_LITTLE_ENDIAN ? Integer.BYTES : 0);
+
     private final int recordWords;
     /** Converts the distance between two records to that of their bits in {@link #idle}. */
     private final int bitShift;
@@ -44,6 +53,7 @@ public abstract class RecordTable {
     private final int[] recent = new int[MAX_RECENT];
 
     private long[][] pages = {new long[INITIAL_WORDS]};
+    private long[] onlyPage = pages[0];
     private int end = FIRST;
     private int recentCount;
 
@@ -88,10 +98,12 @@ public abstract class RecordTable {
         return record;
     }
 
-    /** Returns a record whose words are zero. */
-    protected final int allocateCleared() {
+    /** Returns a record whose words are zero. The caller passes their number, so that the loop is unrolled. */
+    protected final int allocateCleared(final int words) {
         final int record = allocate();
-        Arrays.fill(pages[record >>> PAGE_BITS], record & PAGE_MASK, (record & PAGE_MASK) + recordWords, 0);
+        for (int word = 0; word < words; word++) {
+            setUnchecked(record, word, 0);
+        }
         return record;
     }
 
@@ -110,43 +122,45 @@ public abstract class RecordTable {
     }
 
     protected final long get(final int record, final int word) {
-        if (IS_CHECKED) {
-            check(record);
-        }
-        return pages[record >>> PAGE_BITS][(record & PAGE_MASK) + word];
+        return UnsafeApi.getLong(checkedPage(record), offset(record, word) + BASE);
     }
 
     protected final void set(final int record, final int word, final long value) {
-        if (IS_CHECKED) {
-            check(record);
-        }
-        pages[record >>> PAGE_BITS][(record & PAGE_MASK) + word] = value;
+        UnsafeApi.putLong(checkedPage(record), offset(record, word) + BASE, value);
     }
 
     protected final int getLow(final int record, final int word) {
-        return (int) get(record, word);
-    }
-
-    protected final int getHigh(final int record, final int word) {
-        return (int) (get(record, word) >>> Integer.SIZE);
+        return UnsafeApi.getInt(checkedPage(record), offset(record, word) + LOW_BASE);
     }
 
     protected final void setLow(final int record, final int word, final int value) {
-        set(record, word, withLow(get(record, word), value));
+        UnsafeApi.putInt(checkedPage(record), offset(record, word) + LOW_BASE, value);
+    }
+
+    protected final int getHigh(final int record, final int word) {
+        return UnsafeApi.getInt(checkedPage(record), offset(record, word) + HIGH_BASE);
     }
 
     protected final void setHigh(final int record, final int word, final int value) {
-        set(record, word, withHigh(get(record, word), value));
+        UnsafeApi.putInt(checkedPage(record), offset(record, word) + HIGH_BASE, value);
     }
 
     /** Reads a word of a record that may be free, or {@link #NONE}. */
     protected final long getUnchecked(final int record, final int word) {
-        return pages[record >>> PAGE_BITS][(record & PAGE_MASK) + word];
+        return UnsafeApi.getLong(page(record), offset(record, word) + BASE);
     }
 
-    /** Writes a word of a record that may be {@link #NONE}. */
+    /** Writes a word of a record that may be {@link #NONE}, as do the next two methods with a half. */
     protected final void setUnchecked(final int record, final int word, final long value) {
-        pages[record >>> PAGE_BITS][(record & PAGE_MASK) + word] = value;
+        UnsafeApi.putLong(page(record), offset(record, word) + BASE, value);
+    }
+
+    protected final void setLowUnchecked(final int record, final int word, final int value) {
+        UnsafeApi.putInt(page(record), offset(record, word) + LOW_BASE, value);
+    }
+
+    protected final void setHighUnchecked(final int record, final int word, final int value) {
+        UnsafeApi.putInt(page(record), offset(record, word) + HIGH_BASE, value);
     }
 
     /** Combines two halves into a word. */
@@ -160,6 +174,23 @@ public abstract class RecordTable {
 
     protected static long withHigh(final long word, final int value) {
         return word & LOW_HALF | (long) value << Integer.SIZE;
+    }
+
+    private long[] checkedPage(final int record) {
+        if (IS_CHECKED) {
+            check(record);
+        }
+        return page(record);
+    }
+
+    /** Unless the compiler knows that the page is not null, it assumes that an access can change any object. */
+    private long[] page(final int record) {
+        final long[] only = onlyPage;
+        return only != null ? only : Objects.requireNonNull(pages[record >>> PAGE_BITS]);
+    }
+
+    private static long offset(final int record, final int word) {
+        return ((long) (record & PAGE_MASK) + word) * Long.BYTES;
     }
 
     private void check(final int record) {
@@ -188,6 +219,7 @@ public abstract class RecordTable {
         if ((record >>> bitShift) / Long.SIZE >= idle.length) {
             idle = Arrays.copyOf(idle, 2 * idle.length);
         }
+        onlyPage = pages.length == 1 ? pages[0] : null;
         end = recordAfter(record);
         return record;
     }

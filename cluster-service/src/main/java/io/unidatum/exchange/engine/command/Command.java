@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.command;
 
 import static io.unidatum.exchange.protocol.LittleEndian.getLong;
-import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
 
 import io.unidatum.exchange.engine.base.Bytes32;
+import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
@@ -15,31 +15,47 @@ import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
+import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
+import io.unidatum.exchange.sbe.order.NewOrderDecoder;
+import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * A flyweight over the command being executed, with its decoded headers and the location of its SBE block. The command
- * is in an array, so that the fields of the most frequent ones can be read with {@link LittleEndian}.
+ * A decoded command: its headers, the location of its SBE block and, for the most frequent commands, its
+ * {@link OrderFields}. The command is in an array, so that these can be read with {@link LittleEndian}.
  */
 public final class Command {
+    // The bits of the traits. The lowest two are the ordinal of the command's identity.
+    private static final int IDENTITY = 3;
+    private static final int READABLE = 1 << 2;
+    private static final int PLACES_ORDER = 1 << 3;
+    private static final int NAMES_ORDER = 1 << 4;
+    private static final int PLAIN_TRADING = 1 << 5;
+    private static final int HAS_PROOF = 1 << 6;
+    private static final int TEST = 1 << 7;
+
+    private static final long WITHOUT_VERSION = (1L << MessageHeaderDecoder.versionEncodingOffset() * Byte.SIZE) - 1;
+    private static final long NEW_ORDER = header(NewOrderDecoder.BLOCK_LENGTH, NewOrderDecoder.TEMPLATE_ID);
+    private static final long CANCEL_ORDER = header(CancelOrderDecoder.BLOCK_LENGTH, CancelOrderDecoder.TEMPLATE_ID);
+    private static final long AMEND_ORDER = header(AmendOrderDecoder.BLOCK_LENGTH, AmendOrderDecoder.TEMPLATE_ID);
+
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int HEADER_END = BLOCK + CommandHeaderDecoder.ENCODED_LENGTH;
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
     private static final int VALID_UNTIL_END = VALID_UNTIL + CommandHeaderDecoder.validUntilEncodingLength();
 
-    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final Session session;
+    private final OrderFields order;
 
     private DirectBuffer buffer;
     private byte[] bytes;
     private int offset;
     private int length;
-    private int templateId;
-    private int blockLength;
-    private int version;
-    private boolean hasProof;
-    private boolean isTest;
+    private long messageHeader;
+    private int traits;
     private long requestIdHigh;
     private long requestIdLow;
     private long account;
@@ -47,10 +63,11 @@ public final class Command {
     private long connectionId;
     private long validUntil;
     private long now;
-    private long clusterSessionId;
-    private Bytes32 principal;
-    private Role role;
-    private CommandIdentity identity;
+
+    public Command(final Session session, final KeyedHash hashing) {
+        this.session = session;
+        this.order = new OrderFields(hashing);
+    }
 
     /**
      * Decodes as much of the headers as is present. Bytes after the block are not checked; see {@link #isFixed}.
@@ -59,48 +76,41 @@ public final class Command {
      * @return false if the command is too short, has the wrong schema, or has an account id beyond 63 bits.
      */
     public boolean read(final DirectBuffer source, final int sourceOffset, final int sourceLength, final long time) {
+        return wrap(source).readNext(sourceOffset, sourceLength, time);
+    }
+
+    /** Binds this command to a buffer that wraps an array from its beginning, and always the same one. */
+    public Command wrap(final DirectBuffer source) {
         buffer = source;
         bytes = source.byteArray();
+        return this;
+    }
+
+    /** As {@link #read}, in the same buffer as before. */
+    public boolean readNext(final int sourceOffset, final int sourceLength, final long time) {
         offset = sourceOffset;
         length = sourceLength;
-        hasProof = false;
-        isTest = false;
-        identity = CommandIdentity.REQUEST_ID;
-        clear(time);
-        if (length < BLOCK) {
+        now = time;
+        if (sourceLength < HEADER_END) {
+            readTruncated();
             return false;
         }
         final byte[] from = bytes;
-        templateId = getUnsignedShort(from, offset + MessageHeaderDecoder.templateIdEncodingOffset());
-        blockLength = getUnsignedShort(from, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
-        version = getUnsignedShort(from, offset + MessageHeaderDecoder.versionEncodingOffset());
-        if (length < HEADER_END) {
-            return false;
-        }
-        final int at = offset + BLOCK;
+        final long at = (long) sourceOffset + BLOCK;
+        messageHeader = getLong(from, at - BLOCK);
         requestIdHigh = getLong(from, at + CommandHeaderDecoder.requestIdHighEncodingOffset());
         requestIdLow = getLong(from, at + CommandHeaderDecoder.requestIdLowEncodingOffset());
         account = getLong(from, at + CommandHeaderDecoder.accountEncodingOffset());
         actor = getLong(from, at + CommandHeaderDecoder.actorEncodingOffset());
         connectionId = getLong(from, at + CommandHeaderDecoder.connectionIdEncodingOffset());
         validUntil = getLong(from, at + CommandHeaderDecoder.validUntilEncodingOffset());
-        return getUnsignedShort(from, offset + MessageHeaderDecoder.schemaIdEncodingOffset())
-                        == ClusterTimeQueryDecoder.SCHEMA_ID
-                && blockLength >= CommandHeaderDecoder.ENCODED_LENGTH
-                && blockLength <= length - BLOCK
-                && account >= 0;
+        traits = account < 0 ? 0 : readBlock();
+        return isReadable();
     }
 
-    /** Clears the command, so that events initiated by the exchange itself have an all-zero origin. */
-    public void clear(final long time) {
-        templateId = 0;
-        requestIdHigh = 0;
-        requestIdLow = 0;
-        account = 0;
-        actor = 0;
-        connectionId = 0;
-        validUntil = 0;
-        now = time;
+    /** What {@link #read} has returned. */
+    public boolean isReadable() {
+        return (traits & READABLE) != 0;
     }
 
     /**
@@ -112,18 +122,15 @@ public final class Command {
         if (tailLength() < HEADER_END) {
             return false;
         }
-        messageHeader.wrap(buffer, tailOffset());
-        if (messageHeader.schemaId() != ClusterTimeQueryDecoder.SCHEMA_ID
-                || !CommandRules.mayBeTested(messageHeader.templateId())
-                || messageHeader.blockLength() > tailLength() - BLOCK) {
+        final long inner = getLong(bytes, tailOffset());
+        if (!isWhole(inner, tailLength())
+                || !CommandRules.mayBeTested(field(inner, MessageHeaderDecoder.templateIdEncodingOffset()))) {
             return false;
         }
         length = tailLength();
         offset = tailOffset();
-        templateId = messageHeader.templateId();
-        blockLength = messageHeader.blockLength();
-        version = messageHeader.version();
-        isTest = true;
+        messageHeader = inner;
+        traits = TEST | readBlock();
         return true;
     }
 
@@ -132,25 +139,47 @@ public final class Command {
      * is what prevents the replay of its signature.
      */
     public void identifyInGroup(final long epoch, final long number, final boolean isMarked) {
-        if (CommandProof.isNeeded(templateId, account)) {
+        if (!isPlainTrading() && CommandProof.isNeeded(templateId(), account)) {
             return;
         }
         if (isMarked) {
-            identity = CommandIdentity.CLIENT_NUMBER;
+            traits |= CommandIdentity.CLIENT_NUMBER.ordinal();
         } else if ((requestIdHigh | requestIdLow) == 0) {
-            identity = CommandIdentity.GATEWAY_NUMBER;
+            traits |= CommandIdentity.GATEWAY_NUMBER.ordinal();
             requestIdHigh = epoch;
             requestIdLow = number;
         }
     }
 
-    public CommandIdentity identity() {
-        return identity;
+    public boolean isIdentifiedBy(final CommandIdentity identity) {
+        return (traits & IDENTITY) == identity.ordinal();
+    }
+
+    /**
+     * Whether this is a NewOrder, CancelOrder or AmendOrder of the current schema's length. These are well formed, and
+     * a gateway may send them unsigned in every encoding version.
+     */
+    public boolean isPlainTrading() {
+        return (traits & PLAIN_TRADING) != 0;
+    }
+
+    /** Whether this is a NewOrder, whose fields {@link #order} has. */
+    public boolean placesOrder() {
+        return (traits & PLACES_ORDER) != 0;
+    }
+
+    /** Whether this is a CancelOrder, AmendOrder or ReplaceOrder, so that {@link #order} has the name of its order. */
+    public boolean namesOrder() {
+        return (traits & NAMES_ORDER) != 0;
+    }
+
+    public OrderFields order() {
+        return order;
     }
 
     /** Whether the handler must stop after its checks, and change nothing. */
     public boolean isTest() {
-        return isTest;
+        return (traits & TEST) != 0;
     }
 
     /** Whether a well-formed command is one that no limit may refuse. */
@@ -178,7 +207,7 @@ public final class Command {
 
     /** Whether the command ends with its fixed-length block. */
     public boolean isFixed() {
-        return blockLength == length - BLOCK;
+        return blockLength() == length - BLOCK;
     }
 
     /** Whether the block is followed by exactly one complete group, with entries of at least the given length. */
@@ -189,15 +218,15 @@ public final class Command {
 
     /** Excludes a trailing signature, if there is one, from the command's length. */
     public void stripProof() {
-        if (tailLength() == CommandProof.LENGTH && CommandProof.isNeeded(templateId, account)) {
+        if (tailLength() == CommandProof.LENGTH && CommandProof.isNeeded(templateId(), account)) {
             length -= CommandProof.LENGTH;
-            hasProof = true;
+            traits |= HAS_PROOF;
         }
     }
 
     /** Whether the command carried a valid signature by this key. */
     public boolean isProvenBy(final Bytes32 sender, final SenderCheck senders) {
-        return hasProof && senders.isGenuine(sender, buffer, offset, length);
+        return (traits & HAS_PROOF) != 0 && senders.isGenuine(sender, buffer, offset, length);
     }
 
     public DirectBuffer buffer() {
@@ -216,12 +245,12 @@ public final class Command {
 
     /** The buffer offset of the data after the block. */
     public int tailOffset() {
-        return offset + BLOCK + blockLength;
+        return offset + BLOCK + blockLength();
     }
 
     /** The length of the data after the block. */
     public int tailLength() {
-        return length - BLOCK - blockLength;
+        return length - BLOCK - blockLength();
     }
 
     /** Reads an unsigned 16-bit word from the data after the block. */
@@ -230,20 +259,20 @@ public final class Command {
     }
 
     public int templateId() {
-        return templateId;
+        return field(messageHeader, MessageHeaderDecoder.templateIdEncodingOffset());
     }
 
     public int blockLength() {
-        return blockLength;
+        return field(messageHeader, MessageHeaderDecoder.blockLengthEncodingOffset());
     }
 
     public int version() {
-        return version;
+        return field(messageHeader, MessageHeaderDecoder.versionEncodingOffset());
     }
 
     /** Returns the schema version to decode with: 0 if the block is shorter than in version 1, else the header's. */
     public int version(final int blockLengthOfVersion1) {
-        return blockLength < blockLengthOfVersion1 ? 0 : version;
+        return blockLength() < blockLengthOfVersion1 ? 0 : version();
     }
 
     public long requestIdHigh() {
@@ -278,26 +307,81 @@ public final class Command {
 
     /** The cluster session on which the command arrived. It does not identify the sender. */
     public long clusterSessionId() {
-        return clusterSessionId;
+        return session.id();
     }
 
     /** The authenticated key of that session. */
     public Bytes32 principal() {
-        return principal;
-    }
-
-    /** Sets the session for all commands of a log entry. */
-    public void session(final long id, final Bytes32 key) {
-        clusterSessionId = id;
-        principal = key;
+        return session.principal();
     }
 
     /** The role of the key that sent the command, once that has been checked; null if it has none. */
     public Role role() {
-        return role;
+        return session.role();
     }
 
     public void role(final Role value) {
-        role = value;
+        session.role(value);
+    }
+
+    /** Returns whether the message has the schema of commands, and room for its block. */
+    private void readTruncated() {
+        messageHeader = length < BLOCK ? 0 : getLong(bytes, offset);
+        traits = 0;
+        requestIdHigh = 0;
+        requestIdLow = 0;
+        account = 0;
+        actor = 0;
+        connectionId = 0;
+        validUntil = 0;
+    }
+
+    /** Decodes the fields of an order, if there is one, and returns the command's traits. */
+    private int readBlock() {
+        final long kind = messageHeader & WITHOUT_VERSION;
+        if (kind == NEW_ORDER && isFixed()) {
+            order.readNewOrder(bytes, (long) offset + BLOCK, version(), account);
+            return READABLE | PLAIN_TRADING | PLACES_ORDER;
+        }
+        if ((kind == CANCEL_ORDER || kind == AMEND_ORDER) && isFixed()) {
+            order.readName(bytes, (long) offset + BLOCK, account);
+            return READABLE | PLAIN_TRADING | NAMES_ORDER;
+        }
+        return isWhole(messageHeader, length) && blockLength() >= CommandHeaderDecoder.ENCODED_LENGTH
+                ? READABLE | readOtherBlock()
+                : 0;
+    }
+
+    /** Covers ReplaceOrder, and the blocks of other schema versions. */
+    private int readOtherBlock() {
+        if (templateId() == NewOrderDecoder.TEMPLATE_ID
+                && blockLength() >= NewOrderDecoder.trailingOffsetEncodingOffset()) {
+            order.readNewOrder(bytes, blockOffset(), version(NewOrderDecoder.BLOCK_LENGTH), account);
+            return PLACES_ORDER;
+        }
+        if (isNaming(templateId()) && blockLength() >= CancelOrderDecoder.BLOCK_LENGTH) {
+            order.readName(bytes, blockOffset(), account);
+            return NAMES_ORDER;
+        }
+        return 0;
+    }
+
+    private static long header(final int blockLength, final int templateId) {
+        return LittleEndian.header(blockLength, templateId, ClusterTimeQueryDecoder.SCHEMA_ID, 0);
+    }
+
+    private static boolean isNaming(final int templateId) {
+        return templateId == CancelOrderDecoder.TEMPLATE_ID
+                || templateId == AmendOrderDecoder.TEMPLATE_ID
+                || templateId == ReplaceOrderDecoder.TEMPLATE_ID;
+    }
+
+    private static boolean isWhole(final long header, final int messageLength) {
+        return field(header, MessageHeaderDecoder.schemaIdEncodingOffset()) == ClusterTimeQueryDecoder.SCHEMA_ID
+                && field(header, MessageHeaderDecoder.blockLengthEncodingOffset()) <= messageLength - BLOCK;
+    }
+
+    private static int field(final long header, final int fieldOffset) {
+        return (char) (header >>> fieldOffset * Byte.SIZE);
     }
 }

@@ -93,7 +93,7 @@ public final class AccessPolicy {
     private boolean getsStoredOutcome(final Command command) {
         return (state.answersLateRetries()
                         || command.validUntil() == ValidUntil.REPLAY_ONLY && state.answersReplayOnlyRequests())
-                && command.identity() == CommandIdentity.REQUEST_ID
+                && command.isIdentifiedBy(CommandIdentity.REQUEST_ID)
                 && state.requests.find(command.requestIdHigh(), command.requestIdLow()) != RequestTable.NONE;
     }
 }

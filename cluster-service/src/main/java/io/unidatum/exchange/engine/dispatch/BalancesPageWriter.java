@@ -65,7 +65,7 @@ public final class BalancesPageWriter {
         entries = 0;
         end = begin;
         while (end < begin + max) {
-            final int more = state.balances.count(accounts.at(end));
+            final int more = state.accounts.balanceCount(accounts.at(end));
             if (entries > 0 && entries + more > EngineLimits.MAX_BALANCES_PER_PAGE) {
                 break;
             }
@@ -76,11 +76,11 @@ public final class BalancesPageWriter {
     }
 
     private void write(final int account, final BalancesEncoder.EntriesEncoder group) {
-        int remaining = state.balances.count(account);
+        int remaining = state.accounts.balanceCount(account);
         for (int i = 0; remaining > 0; i++) {
             final Asset asset = state.assets.at(i);
-            final long available = state.balances.available(account, asset);
-            final long held = state.balances.held(account, asset);
+            final long available = state.accounts.available(account, asset);
+            final long held = state.accounts.held(account, asset);
             if ((available | held) != 0) {
                 group.next()
                         .account(state.accounts.id(account))

@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.dispatch.RequestAdmission.Verdict;
-import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.TriggerCascade;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -24,7 +23,7 @@ public final class CommandExecutor {
     private final RequestAdmission admission;
     private final CommandClearance clearance;
     private final TriggerCascade cascade;
-    private final SpendingEvents spendingEvents;
+    private final CommandEvents events;
 
     public CommandExecutor(
             final ExchangeState state,
@@ -33,7 +32,7 @@ public final class CommandExecutor {
             final AccessPolicy access,
             final CommandClearance clearance,
             final TriggerCascade cascade,
-            final SpendingEvents spendingEvents) {
+            final CommandEvents events) {
         this.state = state;
         this.framer = framer;
         this.router = router;
@@ -41,12 +40,12 @@ public final class CommandExecutor {
         this.admission = new RequestAdmission(state);
         this.clearance = clearance;
         this.cascade = cascade;
-        this.spendingEvents = spendingEvents;
+        this.events = events;
     }
 
     /** Executes a command whose headers have been read, and leaves the result in an outcome that has been reset. */
     public void execute(final Command command, final Outcome outcome) {
-        if (command.identity() != CommandIdentity.CLIENT_NUMBER) {
+        if (!command.isIdentifiedBy(CommandIdentity.CLIENT_NUMBER)) {
             checkAndRun(command, outcome);
             return;
         }
@@ -67,10 +66,14 @@ public final class CommandExecutor {
         }
     }
 
-    /** Ends the events of a command or a scheduled action. */
-    public void endEvents() {
-        state.spendingLimits.announce(spendingEvents);
-        framer.end();
+    /** Runs the checks of a well-formed order that is only tested. */
+    RejectReason test(final Command command, final Outcome outcome) {
+        final RejectReason reason = access.check(command);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        clearance.before(command);
+        return router.handle(command, outcome);
     }
 
     private void checkAndRun(final Command command, final Outcome outcome) {
@@ -80,7 +83,7 @@ public final class CommandExecutor {
             return;
         }
         clearance.before(command);
-        if (command.identity() == CommandIdentity.REQUEST_ID) {
+        if (command.isIdentifiedBy(CommandIdentity.REQUEST_ID)) {
             runOnce(command, outcome);
         } else {
             run(command, outcome);
@@ -88,7 +91,7 @@ public final class CommandExecutor {
     }
 
     private RejectReason check(final Command command) {
-        if (command.identity() != CommandIdentity.REQUEST_ID && CommandRouter.isPlainTrading(command)) {
+        if (!command.isIdentifiedBy(CommandIdentity.REQUEST_ID) && command.isPlainTrading()) {
             // Only a gateway's group has numbered commands, and its role was checked once for all of them.
             return access.checkValidity(command);
         }
@@ -137,23 +140,30 @@ public final class CommandExecutor {
     }
 
     private RejectReason run(final Command command, final Outcome outcome) {
-        state.positions.dropUnused();
+
         state.commandNumber++;
-        framer.begin(command.now(), state.encodingVersion);
+        events.begin(command);
         final RejectReason reason = router.handle(command, outcome);
-        final long lastOfHandler = framer.lastOfCommand();
+        outcome.lastSequence = framer.lastOfCommand();
+        if (cascade.hasWork()) {
+            runCascade(command, outcome);
+        }
+        outcome.rejectReason = reason.value();
+        outcome.firstSequence = framer.firstOfCommand();
+        events.end();
+        return reason;
+    }
+
+    private void runCascade(final Command command, final Outcome outcome) {
         if (state.reportsImmediateTriggers()) {
             cascade.run(outcome);
         } else {
             cascade.run();
         }
-        outcome.rejectReason = reason.value();
-        outcome.firstSequence = framer.firstOfCommand();
-        // Clients count cancelled orders from this sequence range, so exclude follow-on events in order lists.
-        final boolean isMassCancel = command.templateId() == MassCancelDecoder.TEMPLATE_ID
-                || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
-        outcome.lastSequence = isMassCancel ? lastOfHandler : framer.lastOfCommand();
-        endEvents();
-        return reason;
+        // Clients count the orders of a mass cancel from its sequences, so these exclude follow-on events in lists.
+        if (command.templateId() != MassCancelDecoder.TEMPLATE_ID
+                && command.templateId() != FirmMassCancelDecoder.TEMPLATE_ID) {
+            outcome.lastSequence = framer.lastOfCommand();
+        }
     }
 }

@@ -133,6 +133,8 @@ public final class CommandRouter {
 
     private final ExchangeState state;
     private final Route[] routes = new Route[MAX_TEMPLATE_ID + 1];
+    private final NewOrderHandler newOrder;
+    private final CancelOrderHandler cancelOrder;
     private final GenesisHandler genesis;
     private final DisconnectWatch connectionWatch;
     private final SetDeadManTimerHandler deadManTimer;
@@ -179,9 +181,11 @@ public final class CommandRouter {
                 (instrument, now) -> market.onDue(instrument),
                 new FirmVolumes(state, firmEvents)::review);
 
-        add(new NewOrderDecoder(), 1, GATEWAY, new NewOrderHandler(state, factory, acceptance, execution));
+        newOrder = new NewOrderHandler(state, factory, acceptance, execution);
+        cancelOrder = new CancelOrderHandler(state, execution);
+        add(new NewOrderDecoder(), 1, GATEWAY, newOrder);
         add(new AmendOrderDecoder(), 1, GATEWAY, new AmendOrderHandler(state, orderEvents, execution));
-        add(new CancelOrderDecoder(), 1, GATEWAY | OPERATOR, new CancelOrderHandler(state, execution));
+        add(new CancelOrderDecoder(), 1, GATEWAY | OPERATOR, cancelOrder);
         add(new NewOcoDecoder(), 2, GATEWAY, new NewOcoHandler(state, factory, acceptance, execution));
         add(
                 new MassQuoteDecoder(),
@@ -260,21 +264,6 @@ public final class CommandRouter {
     }
 
     /**
-     * Whether this is a NewOrder, CancelOrder or AmendOrder of the current schema's length. These are well formed, and
-     * a gateway may send them unsigned in every encoding version.
-     */
-    static boolean isPlainTrading(final Command command) {
-        final int blockLength =
-                switch (command.templateId()) {
-                    case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.BLOCK_LENGTH;
-                    case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
-                    case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
-                    default -> -1;
-                };
-        return command.blockLength() == blockLength && command.isFixed();
-    }
-
-    /**
      * Whether a well-formed command needs an encoding version that is not enabled yet. Such a rejection must not be
      * remembered, because builds before version 3 rejected unknown commands as malformed and remembered nothing.
      * Commands of version 2 are instead rejected by their handlers, and those rejections are remembered.
@@ -287,6 +276,13 @@ public final class CommandRouter {
     public RejectReason handle(final Command command, final Outcome outcome) {
         if (command.connectionId() != 0 && wouldOutliveConnection(command)) {
             return RejectReason.UNKNOWN_CONNECTION;
+        }
+        // A call through the interface takes longer than a comparison, so the most frequent commands bypass it.
+        if (command.templateId() == NewOrderDecoder.TEMPLATE_ID) {
+            return newOrder.onCommand(command, outcome);
+        }
+        if (command.templateId() == CancelOrderDecoder.TEMPLATE_ID) {
+            return cancelOrder.onCommand(command, outcome);
         }
         return routes[command.templateId()].handler().onCommand(command, outcome);
     }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.command.Session;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -11,6 +12,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
@@ -29,8 +31,11 @@ public final class GroupExecutor {
     private final CommandExecutor executor;
 
     private final GroupResponse response;
-    private final Command command;
-    private final Outcome outcome;
+    private final Session session;
+    private final Lookahead lookahead;
+    private final Outcome outcome = new Outcome();
+    private final Command[] window = new Command[Lookahead.SIZE];
+
     private boolean isResponding = true;
 
     public GroupExecutor(
@@ -38,15 +43,15 @@ public final class GroupExecutor {
             final JournalFramer framer,
             final CommandExecutor executor,
             final GroupResponse response,
-            final Command command,
-            final Outcome outcome) {
+            final Session session) {
         this.state = state;
         this.framer = framer;
         this.executor = executor;
 
         this.response = response;
-        this.command = command;
-        this.outcome = outcome;
+        this.session = session;
+        this.lookahead = new Lookahead(state);
+        Arrays.setAll(window, index -> new Command(session, state.hashing).wrap(commands.buffer()));
     }
 
     public void isResponding(final boolean value) {
@@ -72,7 +77,7 @@ public final class GroupExecutor {
         final Sender sender = state.senders.get(group.epoch());
         if (sender == null
                 || !sender.identity.isGateway()
-                || !sender.identity.key().equals(command.principal())) {
+                || !sender.identity.key().equals(session.principal())) {
             return refuse(RejectReason.IN_DOUBT);
         }
         final RejectReason refusal = check(buffer, offset + BLOCK + blockLength, length - BLOCK - blockLength);
@@ -87,8 +92,8 @@ public final class GroupExecutor {
     }
 
     private RejectReason check(final DirectBuffer buffer, final int offset, final int length) {
-        command.role(state.principals.roleOf(command.principal()));
-        if (command.role() != Role.GATEWAY) {
+        session.role(state.principals.roleOf(session.principal()));
+        if (session.role() != Role.GATEWAY) {
             return RejectReason.NOT_AUTHORISED;
         }
         final boolean isWellFormed = group.count() >= 1
@@ -101,33 +106,48 @@ public final class GroupExecutor {
     private int executeAll(final Sender sender, final long firstNumber, final int count) {
         response.begin(sender.epoch, firstNumber, state.time, RejectReason.NONE);
         framer.beginGroup();
-        for (int i = 0; i < count; i++) {
-
-            final boolean hasOutcome = executeOne(sender, firstNumber + i, i);
-            if (isResponding) {
-                response.add(command, outcome, !hasOutcome);
+        for (int from = 0; from < count; from += window.length) {
+            final int size = Math.min(window.length, count - from);
+            decode(sender.epoch, firstNumber, from, size);
+            lookahead.prefetch(window, size);
+            for (int i = 0; i < size; i++) {
+                executeOne(sender, firstNumber + from + i, window[i]);
             }
         }
         framer.endGroup();
+        state.positions.dropUnused(count);
         return isResponding ? response.end() : 0;
     }
 
-    /** Returns false if the number was passed over or is in doubt. */
-    private boolean executeOne(final Sender sender, final long number, final int index) {
-        outcome.reset(state.time);
-        final boolean isReadable =
-                command.read(commands.buffer(), commands.offset(index), commands.length(index), state.time);
-        command.identifyInGroup(sender.epoch, number, commands.isMarked(index));
-        if (!sender.isNew(number)) {
-            return sender.recall(number, outcome);
+    private void decode(final long epoch, final long firstNumber, final int from, final int size) {
+        final MessageUnpacker unpacked = commands;
+        final long now = state.time;
+        for (int i = 0; i < size; i++) {
+            final int index = from + i;
+            final Command command = window[i];
+            final boolean isMarked = unpacked.isMarked(index);
+            command.readNext(unpacked.offset(index), unpacked.length(index), now);
+            command.identifyInGroup(epoch, firstNumber + index, isMarked);
         }
-        if (isReadable) {
-            executor.execute(command, outcome);
+    }
+
+    /** Executes a command of the window, unless its number has been used or passed over. */
+    private void executeOne(final Sender sender, final long number, final Command command) {
+        outcome.reset(command.now());
+        boolean hasOutcome = true;
+        if (sender.isNew(number)) {
+            if (command.isReadable()) {
+                executor.execute(command, outcome);
+            } else {
+                outcome.reject(RejectReason.MALFORMED);
+            }
+            sender.remember(number, outcome);
         } else {
-            outcome.reject(RejectReason.MALFORMED);
+            hasOutcome = sender.recall(number, outcome);
         }
-        sender.remember(number, outcome);
-        return true;
+        if (isResponding) {
+            response.add(command, outcome, !hasOutcome);
+        }
     }
 
     private int refuse(final RejectReason reason) {

@@ -48,7 +48,7 @@ public final class GroupResponse {
     /** Appends the outcome of the group's next command. A group has at most MAX_GROUP_COMMANDS. */
     void add(final Command command, final Outcome outcome, final boolean rejectsNumber) {
         final byte[] to = bytes;
-        final int start = length;
+        final long start = length;
         putByte(to, start + ShortOutcome.ORDER_STATUS_OFFSET, outcome.orderStatus);
         putByte(to, start + ShortOutcome.CANCEL_REASON_OFFSET, outcome.cancelReason);
         putShort(to, start + ShortOutcome.TEMPLATE_ID_OFFSET, command.templateId());
@@ -60,7 +60,7 @@ public final class GroupResponse {
         putLong(to, start + ShortOutcome.LAST_SEQUENCE_OFFSET, outcome.lastSequence);
 
         int flags = rejectsNumber ? ShortOutcome.REJECTS_NUMBER : 0;
-        int at = start + ShortOutcome.FIXED_LENGTH;
+        long at = start + ShortOutcome.FIXED_LENGTH;
         if (command.requestIdHigh() != epoch || command.requestIdLow() != firstNumber + count) {
             flags |= ShortOutcome.HAS_REQUEST_ID;
             putLong(to, at, command.requestIdHigh());
@@ -80,7 +80,7 @@ public final class GroupResponse {
             at += Long.BYTES;
         }
         putShort(to, start + ShortOutcome.FLAGS_OFFSET, flags);
-        length = at;
+        length = (int) at;
         count++;
     }
 

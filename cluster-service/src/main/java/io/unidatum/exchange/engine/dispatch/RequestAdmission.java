@@ -8,7 +8,6 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.RequestStore;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandProof;
-import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.ValidUntil;
@@ -101,18 +100,13 @@ final class RequestAdmission {
         final boolean hasRoom = state.requests.size() < state.capacity.limits().requests() / SPARE_ROOM_DIVISOR;
         if (command.isCancel()) {
             // A late copy would be executed again, and could hit orders that were placed since the first one.
-            final boolean isKept =
-                    command.templateId() != CancelOrderDecoder.TEMPLATE_ID || hasRoom && !namesOrderId(command);
+            final boolean isKept = command.templateId() != CancelOrderDecoder.TEMPLATE_ID
+                    || hasRoom && command.order().orderId() == 0;
             return isKept && validUntil > 0 ? validUntil + ProtocolLimits.RETRY_PERIOD_NS : validUntil;
         }
         // A client may retry until validUntil, and give the retry as long a life again.
         final boolean coversRetry = hasRoom && validUntil > command.now() && !command.reducesRisk();
         return coversRetry ? validUntil + (validUntil - command.now()) : validUntil;
-    }
-
-    private static boolean namesOrderId(final Command cancel) {
-        return LittleEndian.getLong(cancel.bytes(), cancel.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset())
-                != 0;
     }
 
     /** The id of the master of the command's account; 0 if the account is unknown. */

@@ -7,7 +7,6 @@ import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
@@ -20,7 +19,6 @@ import io.unidatum.exchange.sbe.event.BalanceChangedEncoder;
 /** Writes events for changes to accounts and API keys, and for balance changes that are not caused by trading. */
 public final class AccountEvents {
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -30,7 +28,6 @@ public final class AccountEvents {
 
     public AccountEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
@@ -104,8 +101,8 @@ public final class AccountEvents {
                 .assetId(asset.id)
                 .kind(kind)
                 .amount(amount)
-                .available(balances.available(account, asset))
-                .held(balances.held(account, asset));
+                .available(accounts.available(account, asset))
+                .held(accounts.held(account, asset));
         balanceChanged
                 .depositId()
                 .w0(depositId.w0())

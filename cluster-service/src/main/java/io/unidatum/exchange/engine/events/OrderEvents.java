@@ -1,20 +1,17 @@
 package io.unidatum.exchange.engine.events;
 
-import static io.unidatum.exchange.protocol.LittleEndian.putByte;
-import static io.unidatum.exchange.protocol.LittleEndian.putInt;
-import static io.unidatum.exchange.protocol.LittleEndian.putLong;
-import static io.unidatum.exchange.protocol.LittleEndian.putShort;
+import static io.unidatum.exchange.engine.events.Words.at;
+import static io.unidatum.exchange.engine.events.Words.rest;
+import static io.unidatum.exchange.engine.events.Words.unsigned;
 
-import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
 import io.unidatum.exchange.engine.state.SpecialTerms;
-import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -24,8 +21,8 @@ import io.unidatum.exchange.sbe.event.OrderCancelledEncoder;
 import io.unidatum.exchange.sbe.event.OrderRestedEncoder;
 
 /**
- * Writes order events other than trades. Each event is written after the state change, directly into the frame; see
- * {@link LittleEndian}.
+ * Writes order events other than trades. Each event is written after the state change. The framer gets
+ * the words of its SBE block in pairs, in the schema's order, and packs them at once.
  */
 public final class OrderEvents {
     /** Length of the block in schema version 0. */
@@ -34,11 +31,18 @@ public final class OrderEvents {
     /** Length of the block in schema version 0. */
     private static final int CANCELLED_LENGTH_0 = OrderCancelledEncoder.displayedQuantityEncodingOffset();
 
-    private final ClientOrderId clientOrderId = new ClientOrderId();
+    /** The byte of a word at which the client order id begins in OrderAccepted. */
+    private static final int CLIENT_ID_AT = OrderAcceptedEncoder.clientOrderIdEncodingOffset() % Long.BYTES;
+
+    /** Likewise for the displayed quantity in OrderCancelled. */
+    private static final int DISPLAYED_AT = CANCELLED_LENGTH_0 % Long.BYTES;
+
+    /** Likewise for each of the three fields that schema version 1 added to OrderAmended. */
+    private static final int ADDED_AT = AMENDED_LENGTH_0 % Long.BYTES;
+
     private final OrderRecords orders;
     private final SpecialTerms terms;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
 
@@ -46,95 +50,72 @@ public final class OrderEvents {
         this.orders = state.orders;
         this.terms = state.terms;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
 
-    public void accepted(final int order) {
+    /** Writes an acceptance after the hold was placed in the given balance. */
+    public void accepted(final int order, final Instrument instrument, final int balance) {
+        final MessagePacker to = origin.begin(
+                framer, OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_0);
         final int account = orders.account(order);
-        final Instrument instrument = orders.instrument(order);
-        final int balance = balances.find(account, orders.heldAsset(order));
-        final int at = framer.event(OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH);
-        final byte[] to = framer.bytes();
-        origin.write(to, at + OrderAcceptedEncoder.originEncodingOffset());
-        putLong(to, at + OrderAcceptedEncoder.orderIdEncodingOffset(), orders.id(order));
-        putLong(to, at + OrderAcceptedEncoder.accountEncodingOffset(), accounts.id(account));
-        putLong(to, at + OrderAcceptedEncoder.accountSequenceEncodingOffset(), accounts.nextSequence(account));
-        putLong(to, at + OrderAcceptedEncoder.priceEncodingOffset(), instrument.price(orders.price(order)));
-        putLong(
-                to,
-                at + OrderAcceptedEncoder.quantityEncodingOffset(),
-                instrument.quantity(orders.quantityLots(order)));
-        putLong(to, at + OrderAcceptedEncoder.availableEncodingOffset(), balances.availableAt(balance));
-        putLong(to, at + OrderAcceptedEncoder.heldEncodingOffset(), balances.heldAt(balance));
-        putInt(to, at + OrderAcceptedEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putInt(to, at + OrderAcceptedEncoder.makerRateEncodingOffset(), orders.makerRate(order));
-        putInt(to, at + OrderAcceptedEncoder.takerRateEncodingOffset(), orders.takerRate(order));
-        putShort(to, at + OrderAcceptedEncoder.flagsEncodingOffset(), orders.flags(order));
-        putByte(to, at + OrderAcceptedEncoder.sideEncodingOffset(), orders.sideCode(order));
-        putByte(to, at + OrderAcceptedEncoder.orderTypeEncodingOffset(), orders.typeCode(order));
-        putByte(to, at + OrderAcceptedEncoder.timeInForceEncodingOffset(), orders.timeInForceCode(order));
-        putByte(
-                to,
-                at + OrderAcceptedEncoder.selfTradePreventionEncodingOffset(),
-                SelfTrades.protocol(orders.prevention(order)).value());
-        orders.clientOrderId(order, clientOrderId).write(to, at + OrderAcceptedEncoder.clientOrderIdEncodingOffset());
+        to.put(2, orders.id(order), accounts.id(account));
+        to.put(3, accounts.nextSequence(account), instrument.price(orders.price(order)));
+        to.put(4, instrument.quantity(orders.leaves(order)), accounts.availableAt(balance));
+        to.put(5, accounts.heldAt(balance), instrument.id | at(4, orders.makerRate(order)));
+        putTermsAndClientId(to, order);
     }
 
-    public void rested(final int order) {
-        final Instrument instrument = orders.instrument(order);
-        final int at = framer.event(OrderRestedEncoder.TEMPLATE_ID, OrderRestedEncoder.BLOCK_LENGTH);
-        final byte[] to = framer.bytes();
-        putLong(to, at + OrderRestedEncoder.orderIdEncodingOffset(), orders.id(order));
-        putLong(to, at + OrderRestedEncoder.instrumentSequenceEncodingOffset(), instrument.nextSequence());
-        putLong(to, at + OrderRestedEncoder.priceEncodingOffset(), instrument.price(orders.price(order)));
-        putLong(to, at + OrderRestedEncoder.quantityEncodingOffset(), instrument.quantity(orders.visible(order)));
-        putInt(to, at + OrderRestedEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putByte(to, at + OrderRestedEncoder.sideEncodingOffset(), orders.sideCode(order));
+    private void putTermsAndClientId(final MessagePacker to, final int order) {
+        final long kind = at(4, orders.flags(order)) | at(6, orders.sideCode(order)) | at(7, orders.typeCode(order));
+        final long modes = orders.timeInForceCode(order) | at(1, SelfTrades.code(orders.preventionOrdinal(order)));
+        final long id0 = orders.clientIdWord(order, 0);
+        final long id1 = orders.clientIdWord(order, 1);
+        final long id2 = orders.clientIdWord(order, 2);
+        final long id3 = orders.clientIdWord(order, 3);
+        final long id4 = unsigned(orders.clientIdTail(order));
+
+        to.put(6, unsigned(orders.takerRate(order)) | kind, modes | at(CLIENT_ID_AT, id0));
+        to.put(7, rest(CLIENT_ID_AT, id0) | at(CLIENT_ID_AT, id1), rest(CLIENT_ID_AT, id1) | at(CLIENT_ID_AT, id2));
+        to.put(8, rest(CLIENT_ID_AT, id2) | at(CLIENT_ID_AT, id3), rest(CLIENT_ID_AT, id3) | at(CLIENT_ID_AT, id4));
     }
 
-    /** Writes a cancellation after the hold was released. For a resting iceberg it includes the displayed quantity. */
+    public void rested(final int order, final Instrument instrument) {
+        final MessagePacker to = framer.event(
+                OrderRestedEncoder.TEMPLATE_ID,
+                OrderRestedEncoder.BLOCK_LENGTH,
+                JournalFramer.VERSION_0,
+                orders.id(order));
+        to.put(1, instrument.nextSequence(), instrument.price(orders.price(order)));
+        to.put(2, instrument.quantity(orders.visible(order)), instrument.id | at(4, orders.sideCode(order)));
+    }
+
+    /**
+     * Writes a cancellation after the hold was released to the given balance. For a resting iceberg it includes the
+     * displayed quantity.
+     */
     public void cancelled(
             final int order,
+            final Instrument instrument,
+            final int balance,
             final CancelReason reason,
             final boolean wasResting,
             final long lots,
             final long displayedLots) {
-        final int account = orders.account(order);
-        final Instrument instrument = orders.instrument(order);
-        final int balance = balances.find(account, orders.heldAsset(order));
         final boolean hadHidden = wasResting && orders.display(order) != 0;
-        final int at = hadHidden
-                ? framer.event(
-                        OrderCancelledEncoder.TEMPLATE_ID, OrderCancelledEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1)
-                : framer.event(OrderCancelledEncoder.TEMPLATE_ID, CANCELLED_LENGTH_0);
-        final byte[] to = framer.bytes();
-        origin.write(to, at + OrderCancelledEncoder.originEncodingOffset());
-        putLong(to, at + OrderCancelledEncoder.orderIdEncodingOffset(), orders.id(order));
-        putLong(to, at + OrderCancelledEncoder.accountEncodingOffset(), accounts.id(account));
-        putLong(to, at + OrderCancelledEncoder.accountSequenceEncodingOffset(), accounts.nextSequence(account));
-        putLong(
-                to,
-                at + OrderCancelledEncoder.instrumentSequenceEncodingOffset(),
-                wasResting ? instrument.nextSequence() : 0);
-        putLong(to, at + OrderCancelledEncoder.priceEncodingOffset(), instrument.price(orders.price(order)));
-        putLong(to, at + OrderCancelledEncoder.cancelledQuantityEncodingOffset(), instrument.quantity(lots));
-        putLong(to, at + OrderCancelledEncoder.availableEncodingOffset(), balances.availableAt(balance));
-        putLong(to, at + OrderCancelledEncoder.heldEncodingOffset(), balances.heldAt(balance));
-        putInt(to, at + OrderCancelledEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putByte(to, at + OrderCancelledEncoder.sideEncodingOffset(), orders.sideCode(order));
-        putByte(
-                to,
-                at + OrderCancelledEncoder.statusEncodingOffset(),
-                status(reason).value());
-        putByte(to, at + OrderCancelledEncoder.reasonEncodingOffset(), reason.value());
-        if (hadHidden) {
-            putLong(
-                    to,
-                    at + OrderCancelledEncoder.displayedQuantityEncodingOffset(),
-                    instrument.quantity(displayedLots));
-        }
+        final MessagePacker to = origin.begin(
+                framer,
+                OrderCancelledEncoder.TEMPLATE_ID,
+                hadHidden ? OrderCancelledEncoder.BLOCK_LENGTH : CANCELLED_LENGTH_0,
+                hadHidden ? JournalFramer.VERSION_1 : JournalFramer.VERSION_0);
+        final int account = orders.account(order);
+        final long displayed = hadHidden ? instrument.quantity(displayedLots) : 0;
+        final long codes = at(4, orders.sideCode(order)) | at(5, status(reason).value()) | at(6, reason.value());
+        to.put(2, orders.id(order), accounts.id(account));
+        to.put(3, accounts.nextSequence(account), wasResting ? instrument.nextSequence() : 0);
+        to.put(4, instrument.price(orders.price(order)), instrument.quantity(lots));
+        to.put(5, accounts.availableAt(balance), accounts.heldAt(balance));
+        to.put(6, instrument.id | codes | at(DISPLAYED_AT, displayed), rest(DISPLAYED_AT, displayed));
     }
 
     /** Writes an amendment after it was applied. Orders outside the book consume no instrument sequence. */
@@ -157,62 +138,58 @@ public final class OrderEvents {
             final boolean hasMovedStop) {
         final int account = orders.account(order);
         final Instrument instrument = orders.instrument(order);
-        final int balance = balances.find(account, orders.heldAsset(order));
+        final int balance = accounts.balance(account, instrument.heldSlot(orders.sideOrdinal(order)));
         final boolean iceberg = orders.display(order) != 0;
-        final boolean waiting = terms.waitingPlace(order) != null;
-        final int at = iceberg || waiting || hasMovedStop
-                ? framer.event(
-                        OrderAmendedEncoder.TEMPLATE_ID, OrderAmendedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_1)
-                : framer.event(OrderAmendedEncoder.TEMPLATE_ID, AMENDED_LENGTH_0);
-        final byte[] to = framer.bytes();
-        origin.write(to, at + OrderAmendedEncoder.originEncodingOffset());
-        putLong(to, at + OrderAmendedEncoder.orderIdEncodingOffset(), orders.id(order));
-        putLong(to, at + OrderAmendedEncoder.accountEncodingOffset(), accounts.id(account));
-        putLong(to, at + OrderAmendedEncoder.accountSequenceEncodingOffset(), accounts.nextSequence(account));
-        putLong(
-                to,
-                at + OrderAmendedEncoder.instrumentSequenceEncodingOffset(),
-                waiting ? 0 : instrument.nextSequence());
-        putLong(to, at + OrderAmendedEncoder.oldPriceEncodingOffset(), instrument.price(oldTicks));
-        putLong(to, at + OrderAmendedEncoder.oldLeavesEncodingOffset(), instrument.quantity(oldLeavesLots));
-        putLong(to, at + OrderAmendedEncoder.newPriceEncodingOffset(), instrument.price(orders.price(order)));
-        putLong(to, at + OrderAmendedEncoder.newLeavesEncodingOffset(), instrument.quantity(orders.leaves(order)));
-        putLong(
-                to,
-                at + OrderAmendedEncoder.newQuantityEncodingOffset(),
-                instrument.quantity(orders.quantityLots(order)));
-        putLong(to, at + OrderAmendedEncoder.availableEncodingOffset(), balances.availableAt(balance));
-        putLong(to, at + OrderAmendedEncoder.heldEncodingOffset(), balances.heldAt(balance));
-        putInt(to, at + OrderAmendedEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putByte(to, at + OrderAmendedEncoder.sideEncodingOffset(), orders.sideCode(order));
-        putByte(
-                to,
-                at + OrderAmendedEncoder.priorityKeptEncodingOffset(),
-                (priorityKept ? BooleanType.TRUE : BooleanType.FALSE).value());
+        final boolean waiting = orders.isSpecial(order) && terms.waitingPlace(order) != null;
+        final boolean isLong = iceberg || waiting || hasMovedStop;
+        final BooleanType kept = priorityKept ? BooleanType.TRUE : BooleanType.FALSE;
+        final long codes = instrument.id | at(4, orders.sideCode(order)) | at(5, kept.value());
+        final MessagePacker to = origin.begin(
+                framer,
+                OrderAmendedEncoder.TEMPLATE_ID,
+                isLong ? OrderAmendedEncoder.BLOCK_LENGTH : AMENDED_LENGTH_0,
+                isLong ? JournalFramer.VERSION_1 : JournalFramer.VERSION_0);
+        to.put(2, orders.id(order), accounts.id(account));
+        to.put(3, accounts.nextSequence(account), waiting ? 0 : instrument.nextSequence());
+        to.put(4, instrument.price(oldTicks), instrument.quantity(oldLeavesLots));
+        to.put(5, instrument.price(orders.price(order)), instrument.quantity(orders.leaves(order)));
+        to.put(6, instrument.quantity(orders.quantityLots(order)), accounts.availableAt(balance));
         if (iceberg) {
-            putDisplayed(
+            putAmendedTail(
                     to,
-                    at,
+                    accounts.heldAt(balance),
+                    codes,
                     instrument.quantity(oldVisibleLots),
                     priorityKept
                             ? instrument.quantity(orders.visible(order))
                             : OrderAmendedEncoder.newDisplayedNullValue(),
                     OrderAmendedEncoder.newStopPriceNullValue());
-        } else if (waiting || hasMovedStop) {
-            putDisplayed(
+        } else if (isLong) {
+            putAmendedTail(
                     to,
-                    at,
+                    accounts.heldAt(balance),
+                    codes,
                     OrderAmendedEncoder.oldDisplayedNullValue(),
                     OrderAmendedEncoder.newDisplayedNullValue(),
                     instrument.price(terms.stopTicks(order)));
+        } else {
+            to.put(7, accounts.heldAt(balance), codes);
         }
     }
 
-    private static void putDisplayed(
-            final byte[] to, final int at, final long oldDisplayed, final long newDisplayed, final long newStopPrice) {
-        putLong(to, at + OrderAmendedEncoder.oldDisplayedEncodingOffset(), oldDisplayed);
-        putLong(to, at + OrderAmendedEncoder.newDisplayedEncodingOffset(), newDisplayed);
-        putLong(to, at + OrderAmendedEncoder.newStopPriceEncodingOffset(), newStopPrice);
+    private static void putAmendedTail(
+            final MessagePacker to,
+            final long held,
+            final long codes,
+            final long oldDisplayed,
+            final long newDisplayed,
+            final long newStopPrice) {
+        to.put(7, held, codes | at(ADDED_AT, oldDisplayed));
+        to.put(
+                8,
+                rest(ADDED_AT, oldDisplayed) | at(ADDED_AT, newDisplayed),
+                rest(ADDED_AT, newDisplayed) | at(ADDED_AT, newStopPrice));
+        to.put(9, rest(ADDED_AT, newStopPrice), 0);
     }
 
     private static OrderStatus status(final CancelReason reason) {

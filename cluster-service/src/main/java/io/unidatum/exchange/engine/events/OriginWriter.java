@@ -1,36 +1,43 @@
 package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.engine.journal.JournalFramer;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.OriginEncoder;
 
 /** Writes an event's origin, which identifies the command that caused it. */
 public final class OriginWriter {
-    private Command command;
+    private long requestIdHigh;
+    private long requestIdLow;
+    private long actor;
 
-    public OriginWriter(final Command command) {
-        this.command = command;
+    /** Attributes the following events to a command. */
+    public void set(final Command cause) {
+        requestIdHigh = cause.requestIdHigh();
+        requestIdLow = cause.requestIdLow();
+        actor = cause.actor();
     }
 
-    /** Attributes the following events to another command. */
-    public void command(final Command cause) {
-        command = cause;
+    /** Attributes the following events to the exchange itself, whose origin is all zeros. */
+    public void clear() {
+        requestIdHigh = 0;
+        requestIdLow = 0;
+        actor = 0;
     }
 
-    /** Writes an all-zero origin, for an event initiated by the exchange itself. */
+    /** Writes the origin of the exchange itself, whatever the current command is. */
     void writeNone(final OriginEncoder encoder) {
         encoder.requestIdHigh(0).requestIdLow(0).actor(0);
     }
 
-    void write(final byte[] to, final int at) {
-        LittleEndian.putLong(to, at + OriginEncoder.requestIdHighEncodingOffset(), command.requestIdHigh());
-        LittleEndian.putLong(to, at + OriginEncoder.requestIdLowEncodingOffset(), command.requestIdLow());
-        LittleEndian.putLong(to, at + OriginEncoder.actorEncodingOffset(), command.actor());
+    /** Begins an event whose block starts with the origin. That fills pairs 0 and 1. */
+    MessagePacker begin(final JournalFramer framer, final int templateId, final int blockLength, final int version) {
+        final MessagePacker to = framer.event(templateId, blockLength, version, requestIdHigh);
+        to.put(1, requestIdLow, actor);
+        return to;
     }
 
     void write(final OriginEncoder encoder) {
-        encoder.requestIdHigh(command.requestIdHigh())
-                .requestIdLow(command.requestIdLow())
-                .actor(command.actor());
+        encoder.requestIdHigh(requestIdHigh).requestIdLow(requestIdLow).actor(actor);
     }
 }

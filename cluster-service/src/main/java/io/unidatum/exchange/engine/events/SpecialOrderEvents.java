@@ -6,7 +6,6 @@ import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
@@ -25,7 +24,6 @@ public final class SpecialOrderEvents {
     private final SpecialTerms terms;
     private final ListTerms lists;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final ClientOrderId clientListId = new ClientOrderId();
@@ -40,7 +38,6 @@ public final class SpecialOrderEvents {
         this.terms = state.terms;
         this.lists = state.lists;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
@@ -90,8 +87,8 @@ public final class SpecialOrderEvents {
                 .accountSequence(accounts.nextSequence(account))
                 .stopPrice(orders.instrument(order).price(terms.stopTicks(order)))
                 .price(orders.protocolPrice(order))
-                .available(balances.available(account, asset))
-                .held(balances.held(account, asset))
+                .available(accounts.available(account, asset))
+                .held(accounts.held(account, asset))
                 .instrumentId(orders.instrument(order).id)
                 .side(orders.protocolSide(order));
     }
@@ -120,8 +117,8 @@ public final class SpecialOrderEvents {
                 .quantity(instrument.quantity(lots))
                 .displayedQuantity(instrument.quantity(displayedLots))
                 .leaves(orders.leavesQuantity(order))
-                .available(balances.available(account, asset))
-                .held(balances.held(account, asset))
+                .available(accounts.available(account, asset))
+                .held(accounts.held(account, asset))
                 .instrumentId(instrument.id)
                 .side(orders.protocolSide(order))
                 .reason(reason);

@@ -1,33 +1,35 @@
 package io.unidatum.exchange.engine.events;
 
-import static io.unidatum.exchange.protocol.LittleEndian.putByte;
-import static io.unidatum.exchange.protocol.LittleEndian.putInt;
-import static io.unidatum.exchange.protocol.LittleEndian.putLong;
+import static io.unidatum.exchange.engine.events.Words.at;
+import static io.unidatum.exchange.engine.events.Words.rest;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.protocol.LittleEndian;
+import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.TradeEncoder;
 
-/** Writes trades, after both sides have been settled, field by field into the frame: see {@link LittleEndian}. */
+/** Writes trades, after both sides have been settled, as pairs of words; see {@link OrderEvents}. */
 public final class TradeEvents {
     /** Length of the block in schema version 0. */
     private static final int TRADE_LENGTH_0 = TradeEncoder.kindEncodingOffset();
 
+    /** Length of the block in schema version 1. */
+    private static final int TRADE_LENGTH_1 = TradeEncoder.volumeEncodingOffset();
+
+    /** The byte of a word at which the volume begins. */
+    private static final int VOLUME_AT = TRADE_LENGTH_1 % Long.BYTES;
+
     private final OrderRecords orders;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final JournalFramer framer;
 
     public TradeEvents(final ExchangeState state, final JournalFramer framer) {
         this.orders = state.orders;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.framer = framer;
     }
 
@@ -43,57 +45,45 @@ public final class TradeEvents {
             final boolean auction,
             final long volume) {
         final Instrument instrument = orders.instrument(maker);
-        final int makerAccount = orders.account(maker);
-        final int takerAccount = orders.account(taker);
-        final int makerBase = balances.find(makerAccount, instrument.base);
-        final int makerQuote = balances.find(makerAccount, instrument.quote);
-        final int takerBase = balances.find(takerAccount, instrument.base);
-        final int takerQuote = balances.find(takerAccount, instrument.quote);
-        final int at = begin(auction, volume);
-        final byte[] to = framer.bytes();
-        putLong(to, at + TradeEncoder.tradeIdEncodingOffset(), tradeId);
-        putLong(to, at + TradeEncoder.instrumentSequenceEncodingOffset(), instrument.nextSequence());
-        putLong(to, at + TradeEncoder.priceEncodingOffset(), price);
-        putLong(to, at + TradeEncoder.quantityEncodingOffset(), quantity);
-        putLong(to, at + TradeEncoder.notionalEncodingOffset(), notional);
-        putLong(to, at + TradeEncoder.makerOrderIdEncodingOffset(), orders.id(maker));
-        putLong(to, at + TradeEncoder.makerAccountEncodingOffset(), accounts.id(makerAccount));
-        putLong(to, at + TradeEncoder.makerAccountSequenceEncodingOffset(), accounts.nextSequence(makerAccount));
-        putLong(to, at + TradeEncoder.makerLeavesEncodingOffset(), instrument.quantity(orders.leaves(maker)));
-        putLong(to, at + TradeEncoder.makerFeeEncodingOffset(), makerFee);
-        putLong(to, at + TradeEncoder.makerBaseAvailableEncodingOffset(), balances.availableAt(makerBase));
-        putLong(to, at + TradeEncoder.makerBaseHeldEncodingOffset(), balances.heldAt(makerBase));
-        putLong(to, at + TradeEncoder.makerQuoteAvailableEncodingOffset(), balances.availableAt(makerQuote));
-        putLong(to, at + TradeEncoder.makerQuoteHeldEncodingOffset(), balances.heldAt(makerQuote));
-        putLong(to, at + TradeEncoder.takerOrderIdEncodingOffset(), orders.id(taker));
-        putLong(to, at + TradeEncoder.takerAccountEncodingOffset(), accounts.id(takerAccount));
-        putLong(to, at + TradeEncoder.takerAccountSequenceEncodingOffset(), accounts.nextSequence(takerAccount));
-        putLong(to, at + TradeEncoder.takerLeavesEncodingOffset(), instrument.quantity(orders.leaves(taker)));
-        putLong(to, at + TradeEncoder.takerFeeEncodingOffset(), takerFee);
-        putLong(to, at + TradeEncoder.takerBaseAvailableEncodingOffset(), balances.availableAt(takerBase));
-        putLong(to, at + TradeEncoder.takerBaseHeldEncodingOffset(), balances.heldAt(takerBase));
-        putLong(to, at + TradeEncoder.takerQuoteAvailableEncodingOffset(), balances.availableAt(takerQuote));
-        putLong(to, at + TradeEncoder.takerQuoteHeldEncodingOffset(), balances.heldAt(takerQuote));
-        putInt(to, at + TradeEncoder.instrumentIdEncodingOffset(), (int) instrument.id);
-        putByte(to, at + TradeEncoder.takerSideEncodingOffset(), orders.sideCode(taker));
-        if (auction || volume != 0) {
-            putByte(
-                    to,
-                    at + TradeEncoder.kindEncodingOffset(),
-                    (auction ? TradeKind.AUCTION : TradeKind.CONTINUOUS).value());
-        }
-        if (volume != 0) {
-            putLong(to, at + TradeEncoder.volumeEncodingOffset(), volume);
-        }
+        final MessagePacker to = begin(tradeId, auction, volume);
+        to.put(1, instrument.nextSequence(), price);
+        to.put(2, quantity, notional);
+        final long makerQuoteHeld = putMaker(to, maker, instrument, makerFee);
+
+        final int account = orders.account(taker);
+        final int base = accounts.balance(account, instrument.baseSlot);
+        final int quote = accounts.balance(account, instrument.quoteSlot);
+        to.put(7, makerQuoteHeld, orders.id(taker));
+        to.put(8, accounts.id(account), accounts.nextSequence(account));
+        to.put(9, instrument.quantity(orders.leaves(taker)), takerFee);
+        to.put(10, accounts.availableAt(base), accounts.heldAt(base));
+        to.put(11, accounts.availableAt(quote), accounts.heldAt(quote));
+
+        final long kind = auction ? TradeKind.AUCTION.value() : volume != 0 ? TradeKind.CONTINUOUS.value() : 0;
+        final long codes = instrument.id | at(4, orders.sideCode(taker)) | at(5, kind);
+        to.put(12, codes | at(VOLUME_AT, volume), rest(VOLUME_AT, volume));
     }
 
-    /** Reserves the shortest block that has all the fields this trade needs. */
-    private int begin(final boolean auction, final long volume) {
+    /** Begins the shortest block that has all the fields this trade needs. */
+    private MessagePacker begin(final long tradeId, final boolean auction, final long volume) {
         if (volume != 0) {
-            return framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5);
+            return framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.BLOCK_LENGTH, JournalFramer.VERSION_5, tradeId);
         }
         return auction
-                ? framer.event(TradeEncoder.TEMPLATE_ID, TradeEncoder.volumeEncodingOffset(), JournalFramer.VERSION_1)
-                : framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_0);
+                ? framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_1, JournalFramer.VERSION_1, tradeId)
+                : framer.event(TradeEncoder.TEMPLATE_ID, TRADE_LENGTH_0, JournalFramer.VERSION_0, tradeId);
+    }
+
+    /** Writes the maker's fields, and returns the last of them, which shares its pair with the taker's first. */
+    private long putMaker(final MessagePacker to, final int maker, final Instrument instrument, final long fee) {
+        final int account = orders.account(maker);
+        final int base = accounts.balance(account, instrument.baseSlot);
+        final int quote = accounts.balance(account, instrument.quoteSlot);
+
+        to.put(3, orders.id(maker), accounts.id(account));
+        to.put(4, accounts.nextSequence(account), instrument.quantity(orders.leaves(maker)));
+        to.put(5, fee, accounts.availableAt(base));
+        to.put(6, accounts.heldAt(base), accounts.availableAt(quote));
+        return accounts.heldAt(quote);
     }
 }

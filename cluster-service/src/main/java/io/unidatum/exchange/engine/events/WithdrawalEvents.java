@@ -5,7 +5,6 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.engine.state.WithdrawalRules;
@@ -19,7 +18,6 @@ import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 /** Writes events for withdrawals and withdrawal rules. */
 public final class WithdrawalEvents {
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -29,7 +27,6 @@ public final class WithdrawalEvents {
 
     public WithdrawalEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.framer = framer;
         this.origin = origin;
     }
@@ -63,8 +60,8 @@ public final class WithdrawalEvents {
                 .assetId(withdrawal.asset().id)
                 .amount(withdrawal.amount())
                 .fee(withdrawal.fee())
-                .available(balances.available(account, withdrawal.asset()))
-                .held(balances.held(account, withdrawal.asset()));
+                .available(accounts.available(account, withdrawal.asset()))
+                .held(accounts.held(account, withdrawal.asset()));
         origin.write(requested.origin());
         withdrawal
                 .address()
@@ -96,10 +93,10 @@ public final class WithdrawalEvents {
                 .amount(withdrawal.amount())
                 .fee(withdrawal.fee())
                 .networkFee(networkFee)
-                .available(balances.available(account, asset))
-                .held(balances.held(account, asset))
-                .houseAvailable(balances.available(house, asset))
-                .houseHeld(balances.held(house, asset));
+                .available(accounts.available(account, asset))
+                .held(accounts.held(account, asset))
+                .houseAvailable(accounts.available(house, asset))
+                .houseHeld(accounts.held(house, asset));
         ended.transactionId()
                 .w0(transactionId.w0())
                 .w1(transactionId.w1())

@@ -18,11 +18,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Assigns sequences to events, packs them into frames and passes the frames to the sink. Framing is deterministic. A
  * frame holds the events of one command, or of consecutive commands of one group.
  *
- * <p>Callers write an event into a buffer of its own. It joins the frame when the next one is reserved or the command
- * ends: unchanged before encoding version 11, and through a {@link MessagePacker} from then on.
+ * <p>The frequent events are given as pairs of words, which go straight into the {@link MessagePacker}. Any other event
+ * is encoded into a buffer of its own, and joins the frame when the next one is reserved or the command ends. So do all
+ * events before encoding version 11, whose frames are not packed.
  */
 public final class JournalFramer {
     /** Schema versions for event headers. An event is marked with the version whose additions it uses. */
+    public static final int VERSION_0 = 0;
+
     public static final int VERSION_1 = 1;
 
     public static final int VERSION_2 = 2;
@@ -36,7 +39,6 @@ public final class JournalFramer {
     public static final int VERSION_6 = 6;
     public static final int VERSION_7 = 7;
 
-    private static final int VERSION_0 = 0;
     public static final int FIRST_ENCODING_VERSION = 1;
     public static final int LAST_ENCODING_VERSION = EncodingVersions.LAST;
     private static final int FRAME_HEADER_LENGTH =
@@ -56,6 +58,9 @@ public final class JournalFramer {
     private final byte[] event = new byte[MessagePacker.MAX_MESSAGE_LENGTH];
     private final UnsafeBuffer eventBuffer = new UnsafeBuffer(event);
     private final MessagePacker packer = new MessagePacker(FRAME_HEADER_LENGTH, JournalLayout.MAX_FRAME_LENGTH);
+    /** Takes the words of an event for a frame that is not packed, from which they are then copied as they were. */
+    private final MessagePacker scratch = new MessagePacker(0, JournalLayout.MAX_FRAME_LENGTH);
+
     private final byte[] frame = packer.bytes();
     private final UnsafeBuffer frameBuffer = new UnsafeBuffer(frame);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -66,15 +71,20 @@ public final class JournalFramer {
     /** The length of the event that has not joined the frame yet; 0 if there is none. */
     private int eventLength;
 
+    /** Whether that event is in {@link #scratch} instead of its buffer. */
+    private boolean isInScratch;
+
     private int eventVersion;
     /** Whether the last event's header still needs its block length and version overwritten. */
     private boolean isUnsealed;
 
     private int encodingVersion;
     private boolean isInGroup;
-    private int length = FRAME_HEADER_LENGTH;
-    private long firstSequence;
-    private int count;
+    private int plainLength = FRAME_HEADER_LENGTH;
+
+    /** The sequence of the last event before the current frame. */
+    private long sequenceBeforeFrame;
+
     private int gapFlag;
     private long sequenceBefore;
 
@@ -91,7 +101,7 @@ public final class JournalFramer {
      * that frame immediately, because the pending flag is not stored in snapshots.
      */
     public void skipTo(final long sequence) {
-        lastSequence = Math.max(lastSequence, sequence);
+        restore(Math.max(lastSequence, sequence), chainHash, position);
         gapFlag = AFTER_GAP;
     }
 
@@ -102,19 +112,18 @@ public final class JournalFramer {
 
     public void endGroup() {
         isInGroup = false;
-        if (count != 0) {
-            finishFrame(true);
+        if (lastSequence != sequenceBeforeFrame) {
+            finishFrame(lastSequence, true);
         }
     }
 
     /** Begins a command's events. */
     public void begin(final long commandTime, final int version) {
-        if (count != 0 && !packer.hasRoomFor(ROOM_FOR_COMMAND)) {
-            finishFrame(true);
+        if (!packer.hasRoomFor(ROOM_FOR_COMMAND)) {
+            finishFrame(lastSequence, true);
         }
         time = commandTime;
         encodingVersion = version;
-        sequenceBefore = lastSequence;
     }
 
     /**
@@ -136,24 +145,18 @@ public final class JournalFramer {
     }
 
     /**
-     * Reserves space and a sequence for the next event, in schema version 0, and writes its header.
+     * Begins the next event with its header and the first word of its block, which together are pair 0.
      *
-     * @return the offset of the event's block in {@link #bytes()}.
+     * @return the packer into which the caller must put the event's other pairs.
      */
-    public int event(final int templateId, final int blockLength) {
-        return event(templateId, blockLength, VERSION_0);
-    }
-
-    /** As {@link #event(int, int)}, for an event that needs a later schema version. */
-    public int event(final int templateId, final int blockLength, final int version) {
-        reserve(blockLength);
-        putLong(event, 0, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version));
-        return MessageHeaderEncoder.ENCODED_LENGTH;
-    }
-
-    /** The array into which callers write the event reserved by {@link #event}. */
-    public byte[] bytes() {
-        return event;
+    public MessagePacker event(final int templateId, final int blockLength, final int version, final long firstWord) {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        final MessagePacker target =
+                isPacked() && eventLength == 0 && packer.hasRoomFor(length) ? packer : makeWayFor(length);
+        lastSequence++;
+        target.begin(templateId, length);
+        target.put(0, LittleEndian.header(blockLength, templateId, JournalFrameEncoder.SCHEMA_ID, version), firstWord);
+        return target;
     }
 
     /** The buffer into which callers write the event reserved by {@link #next}. */
@@ -163,24 +166,27 @@ public final class JournalFramer {
 
     /** Ends a command's events. */
     public void end() {
-        if (eventLength == 0) {
+        if (lastSequence == sequenceBefore) {
             return;
         }
-        appendEvent();
+        sequenceBefore = lastSequence;
+        if (eventLength != 0) {
+            appendEvent();
+        }
         if (isPacked()) {
             packer.mark();
         }
         if (!isInGroup) {
-            finishFrame(true);
+            finishFrame(lastSequence, true);
         }
     }
 
-    /** The sequence of the command's first event; 0 if it has none. */
+    /** The sequence of the current command's first event; 0 if it has none. */
     public long firstOfCommand() {
         return lastSequence == sequenceBefore ? 0 : sequenceBefore + 1;
     }
 
-    /** The sequence of the command's last event; 0 if it has none. */
+    /** The sequence of the current command's last event; 0 if it has none. */
     public long lastOfCommand() {
         return lastSequence == sequenceBefore ? 0 : lastSequence;
     }
@@ -199,6 +205,8 @@ public final class JournalFramer {
 
     public void restore(final long sequence, final long hash, final long journalPosition) {
         lastSequence = sequence;
+        sequenceBefore = sequence;
+        sequenceBeforeFrame = sequence;
         chainHash = hash;
         position = journalPosition;
     }
@@ -215,6 +223,23 @@ public final class JournalFramer {
         lastSequence++;
     }
 
+    /** Returns the packer for an event that cannot follow in the frame's packer at once. */
+    private MessagePacker makeWayFor(final int length) {
+        if (eventLength != 0) {
+            appendEvent();
+        }
+        if (!isPacked()) {
+            eventLength = length;
+            isInScratch = true;
+            scratch.clear();
+            return scratch;
+        }
+        if (!packer.hasRoomFor(length)) {
+            finishFrame(lastSequence, false);
+        }
+        return packer;
+    }
+
     private void appendEvent() {
         if (isUnsealed) {
             header.wrap(eventBuffer, 0)
@@ -222,23 +247,26 @@ public final class JournalFramer {
                     .version(eventVersion);
             isUnsealed = false;
         }
-        if (isPacked() ? !packer.hasRoomFor(eventLength) : length + eventLength > JournalLayout.MAX_FRAME_LENGTH) {
-            finishFrame(false);
+        if (isInScratch) {
+            scratch.copyLast(event, 0);
+            isInScratch = false;
         }
-        if (count++ == 0) {
-            firstSequence = lastSequence;
+        if (isPacked() ? !packer.hasRoomFor(eventLength) : plainLength + eventLength > JournalLayout.MAX_FRAME_LENGTH) {
+            finishFrame(lastSequence - 1, false);
         }
         if (isPacked()) {
             packer.add(event, 0, eventLength);
-            length = packer.length();
         } else {
-            System.arraycopy(event, 0, frame, length, eventLength);
-            length += eventLength;
+            System.arraycopy(event, 0, frame, plainLength, eventLength);
+            plainLength += eventLength;
         }
         eventLength = 0;
     }
 
-    private void finishFrame(final boolean lastOfCommand) {
+    private void finishFrame(final long lastInFrame, final boolean lastOfCommand) {
+        final long firstSequence = sequenceBeforeFrame + 1;
+        final int count = (int) (lastInFrame - sequenceBeforeFrame);
+        final int length = isPacked() ? packer.length() : plainLength;
         final byte[] to = frame;
         final int at = MessageHeaderEncoder.ENCODED_LENGTH;
         putLong(to, 0, FRAME_HEADER);
@@ -253,7 +281,7 @@ public final class JournalFramer {
         position = JournalPositions.after(position, length);
         sink.onFrame(frameBuffer, 0, length, firstSequence, count, chainHash, position);
         packer.clear();
-        length = FRAME_HEADER_LENGTH;
-        count = 0;
+        plainLength = FRAME_HEADER_LENGTH;
+        sequenceBeforeFrame = lastInFrame;
     }
 }

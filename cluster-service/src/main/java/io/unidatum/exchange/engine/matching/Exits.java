@@ -35,6 +35,7 @@ public final class Exits {
     private final OrderFunds funds;
     private final OrderEvents events;
     private final OrderExecution execution;
+    private boolean hasQueued;
 
     Exits(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
@@ -61,7 +62,7 @@ public final class Exits {
         }
         if (grows || orders.leaves(order) == 0) {
             lists.dueLots(exit, grows ? lists.dueLots(exit) + lots : lists.promisedLots(exit));
-            queued.offerLong(orders.id(exit));
+            queue(orders.id(exit));
         }
     }
 
@@ -72,7 +73,7 @@ public final class Exits {
             onExit(order);
         } else {
             lists.entry(exit, NO_ORDER);
-            queued.offerLong(orders.id(exit));
+            queue(orders.id(exit));
         }
     }
 
@@ -85,7 +86,7 @@ public final class Exits {
         lists.dueLots(order, 0);
         if (lists.entry(order) != NO_ORDER) {
             lists.exit(lists.entry(order), NO_ORDER);
-            queued.offerLong(orders.id(lists.entry(order)));
+            queue(orders.id(lists.entry(order)));
             lists.entry(order, NO_ORDER);
         }
     }
@@ -99,14 +100,24 @@ public final class Exits {
             lists.exit(lists.entry(takeProfit), stop);
             lists.entry(takeProfit, NO_ORDER);
         }
-        queued.offerLong(orders.id(stop));
+        queue(orders.id(stop));
     }
 
     /** Applies all queued updates. If they cancel the command's own order, the outcome is updated. */
     public void catchUp(final Outcome outcome) {
-        if (!queued.isEmpty()) {
+        if (hasQueued) {
             applyQueued(outcome);
+            hasQueued = false;
         }
+    }
+
+    boolean hasQueued() {
+        return hasQueued;
+    }
+
+    private void queue(final long orderId) {
+        queued.offerLong(orderId);
+        hasQueued = true;
     }
 
     private void applyQueued(final Outcome outcome) {
@@ -180,7 +191,7 @@ public final class Exits {
         if (terms.waitingPlace(order) == null) {
             // The order was just resting at this price, so it cannot match.
             orders.instrument(order).rest(order);
-            events.rested(order);
+            events.rested(order, orders.instrument(order));
         } else if (terms.waitingPlace(order) == OrderPlace.WAITING) {
             execution.cascade().electIfReached(order);
         } else {

@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.PriceCollar;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
@@ -26,6 +27,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 /** Executes accepted, amended and triggered orders against the book, and then rests, cancels or closes them. */
 public final class OrderExecution implements MarketResumption {
     private final ExchangeState state;
+    private final AccountRegistry accounts;
     private final OrderRecords orders;
     private final SpecialTerms terms;
     private final ListTerms lists;
@@ -49,6 +51,7 @@ public final class OrderExecution implements MarketResumption {
             final SpecialOrderEvents specialEvents,
             final FirmEvents firmEvents) {
         this.state = state;
+        this.accounts = state.accounts;
         this.orders = state.orders;
         this.terms = state.terms;
         this.lists = state.lists;
@@ -89,13 +92,13 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Executes an accepted order, or adds it to the trigger book if it is conditional. */
-    public void begin(final int order, final Outcome outcome) {
+    public void begin(final int order, final Instrument instrument, final Outcome outcome) {
         if (orders.isConditional(order)) {
             startWaiting(order);
-            outcome.order(orders, order, OrderStatus.NEW);
+            outcome.openOrder(orders, order, instrument);
             cascade.electIfReached(order);
         } else {
-            execute(order, outcome);
+            execute(order, instrument, outcome);
         }
     }
 
@@ -103,7 +106,7 @@ public final class OrderExecution implements MarketResumption {
     public void beginPair(final int first, final int stop, final Outcome outcome) {
         startWaiting(stop);
         final long stopId = orders.id(stop);
-        begin(first, outcome);
+        begin(first, orders.instrument(first), outcome);
         final int stillWaiting = state.openOrders.get(stopId);
         if (stillWaiting != NO_ORDER && terms.waitingPlace(stillWaiting) == OrderPlace.WAITING) {
             cascade.electIfReached(stillWaiting);
@@ -138,13 +141,12 @@ public final class OrderExecution implements MarketResumption {
     }
 
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
-    public void execute(final int order, final Outcome outcome) {
-        final Instrument instrument = orders.instrument(order);
+    public void execute(final int order, final Instrument instrument, final Outcome outcome) {
         if (state.overdue.mayExist()) {
             overdueRemoval.clearWayOf(order);
         }
         if (!orders.isSpecial(order) || passesPreMatchChecks(order, outcome)) {
-            place(order, outcome);
+            place(order, instrument, outcome);
         }
         if (instrument.highestTraded != 0) {
             protections.fire();
@@ -152,12 +154,11 @@ public final class OrderExecution implements MarketResumption {
         }
     }
 
-    private void place(final int order, final Outcome outcome) {
-        final Instrument instrument = orders.instrument(order);
+    private void place(final int order, final Instrument instrument, final Outcome outcome) {
         long worstTicks = orders.price(order);
         if (instrument.isRestricted) {
             if (instrument.status == InstrumentStatus.AUCTION) {
-                rest(order, outcome);
+                rest(order, instrument, outcome);
                 return;
             }
             if (instrument.status == InstrumentStatus.HALTED) {
@@ -167,19 +168,21 @@ public final class OrderExecution implements MarketResumption {
             }
             worstTicks = PriceCollar.worstTicks(orders, order, state.commandNumber);
         }
-        final Placement placement = instrument.book.match(order, worstTicks);
+        final Placement placement = instrument.book.wouldMatch(orders.sideOrdinal(order), worstTicks)
+                ? instrument.book.match(order, worstTicks)
+                : Placement.PRICE_BEYOND_LIMIT;
         if (placement == Placement.FILLED) {
-            outcome.order(orders, order, OrderStatus.FILLED);
+            outcome.order(orders, order, instrument, OrderStatus.FILLED);
             close(order);
         } else if (placement == Placement.SELF_TRADE) {
             cancelSelfTrade(order, outcome);
-        } else if (PriceCollar.hasStopped(orders, order, worstTicks)) {
+        } else if (instrument.isRestricted && PriceCollar.hasStopped(orders, order, worstTicks)) {
             stopAtCollar(order, outcome);
         } else if (orders.isSpecial(order) && stopLosses.needsStandby(order)) {
             stopLosses.standBy(order);
-            outcome.order(orders, order, orders.openStatus(order));
+            outcome.openOrder(orders, order, instrument);
         } else if (orders.mayRest(order)) {
-            rest(order, outcome);
+            rest(order, instrument, outcome);
         } else {
             cancelRemainder(order, outcome);
         }
@@ -196,7 +199,7 @@ public final class OrderExecution implements MarketResumption {
         if (state.hasLastingStops() && orders.isConditional(order) && !hasWokenExits) {
             instrument.triggers.addInterrupted(order);
             state.openQuantities.recount(order);
-            outcome.order(orders, order, orders.openStatus(order));
+            outcome.openOrder(orders, order, instrument);
         } else {
             cancel(order, CancelReason.PRICE_COLLAR, outcome);
         }
@@ -218,23 +221,26 @@ public final class OrderExecution implements MarketResumption {
      */
     public void cancel(final int order, final CancelReason reason, final Outcome outcome) {
         state.barrier.preserveOrder(order);
+        final Instrument instrument = orders.instrument(order);
         final boolean wasResting = orders.isResting(order);
+        final long lots = orders.leaves(order);
+        final long displayedLots = orders.visible(order);
         if (wasResting) {
-            orders.instrument(order).book.remove(order);
+            instrument.book.remove(order);
         } else if (terms.waitingPlace(order) != null) {
-            orders.instrument(order).triggers.remove(order);
+            instrument.triggers.remove(order);
         }
-        end(order, reason, wasResting, outcome);
+        end(order, instrument, reason, wasResting, lots, displayedLots, outcome);
     }
 
     /** As {@link #cancel}, for an order that has already been removed from its book. */
     void end(final int order, final CancelReason reason, final boolean wasResting, final Outcome outcome) {
-        end(order, reason, wasResting, orders.leaves(order), orders.visible(order), outcome);
+        end(order, orders.instrument(order), reason, wasResting, orders.leaves(order), orders.visible(order), outcome);
     }
 
     /** Cancels an order that the book removed because its leaves quantity was decremented to zero. */
     void endEmpty(final int order, final CancelReason reason, final long lots, final long displayedLots) {
-        end(order, reason, true, lots, displayedLots, null);
+        end(order, orders.instrument(order), reason, true, lots, displayedLots, null);
     }
 
     /** Updates an open order's hold after its leaves quantity was reduced, and writes the event. */
@@ -257,40 +263,54 @@ public final class OrderExecution implements MarketResumption {
 
     /** Unregisters a finished order and frees its record. It must not be used afterwards. */
     void close(final int order) {
+        final boolean isSpecial = orders.isSpecial(order);
         if (orders.isOpen(order)) {
             state.openOrders.remove(order);
         }
-        if (terms.expireTime(order) != 0) {
+        if (isSpecial && terms.expireTime(order) != 0) {
             state.deadlines.removeExpiry(orders.instrument(order), order);
         }
-        if (lists.contains(order)) {
+        if (isSpecial && lists.contains(order)) {
             exits.onClosed(order);
         }
-
         orders.release(order);
     }
 
     private void end(
             final int order,
+            final Instrument instrument,
             final CancelReason reason,
             final boolean wasResting,
             final long lots,
             final long displayedLots,
             final Outcome outcome) {
-        if (terms.linked(order) != NO_ORDER && stopLosses.outlivesCancel(terms.linked(order), reason)) {
-            stopLosses.detach(order);
-        }
-        funds.holdExactly(order, 0);
-        events.cancelled(order, reason, wasResting, lots, displayedLots);
+        final int otherLeg = orders.isSpecial(order) ? leavePair(order, reason) : NO_ORDER;
         if (outcome != null) {
-            outcome.cancelledOrder(orders, order, reason);
+            outcome.cancelledOrder(orders, order, instrument, reason);
         }
-        final int otherLeg = terms.linked(order) == NO_ORDER ? NO_ORDER : terms.unlink(order);
+        final int balance = accounts.balance(orders.account(order), instrument.heldSlot(orders.sideOrdinal(order)));
+        accounts.holdAt(balance, -orders.hold(order));
+        if (orders.hasExtras(order)) {
+            funds.chargeTo(order, null);
+        }
+        events.cancelled(order, instrument, balance, reason, wasResting, lots, displayedLots);
         close(order);
         if (otherLeg != NO_ORDER) {
 
             cancel(otherLeg, reason == CancelReason.OTO ? reason : CancelReason.OCO, null);
         }
+    }
+
+    /** Unlinks an order that is being cancelled. Returns its other leg, unless there is none or that stays open. */
+    private int leavePair(final int order, final CancelReason reason) {
+        if (terms.linked(order) == NO_ORDER) {
+            return NO_ORDER;
+        }
+        if (stopLosses.outlivesCancel(terms.linked(order), reason)) {
+            stopLosses.detach(order);
+            return NO_ORDER;
+        }
+        return terms.unlink(order);
     }
 
     /**
@@ -336,30 +356,31 @@ public final class OrderExecution implements MarketResumption {
 
     private void cancelSelfTrade(final int order, final Outcome outcome) {
         if (orders.leaves(order) == 0) {
-            end(order, CancelReason.SELF_TRADE, false, decrementedLots, 0, outcome);
+            end(order, orders.instrument(order), CancelReason.SELF_TRADE, false, decrementedLots, 0, outcome);
         } else {
             cancel(order, CancelReason.SELF_TRADE, outcome);
         }
     }
 
-    private void rest(final int order, final Outcome outcome) {
-        orders.instrument(order).rest(order);
-        if (!orders.isOpen(order)) {
-            register(order);
-        } else {
+    private void rest(final int order, final Instrument instrument, final Outcome outcome) {
+        final boolean isOpen = orders.isOpen(order);
+        outcome.openOrder(orders, order, instrument);
+        instrument.rest(order);
+        if (isOpen) {
             state.openQuantities.recount(order);
+        } else {
+            register(order);
         }
-        events.rested(order);
-        outcome.order(orders, order, orders.openStatus(order));
-        if (orders.instrument(order).triggers.hasStandby()
-                && orders.instrument(order).status == InstrumentStatus.OPEN) {
-            cascade.resume(orders.instrument(order));
+        events.rested(order, instrument);
+        if (instrument.triggers.hasStandby() && instrument.status == InstrumentStatus.OPEN) {
+            cascade.resume(instrument);
         }
     }
 
     private void register(final int order) {
+        final boolean expires = orders.isSpecial(order) && terms.expireTime(order) != 0;
         state.openOrders.add(order);
-        if (terms.expireTime(order) != 0) {
+        if (expires) {
             state.deadlines.addExpiry(orders.instrument(order), order);
         }
     }

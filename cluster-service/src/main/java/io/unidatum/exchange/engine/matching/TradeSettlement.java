@@ -3,14 +3,14 @@ package io.unidatum.exchange.engine.matching;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.IndexedListener;
+import io.unidatum.exchange.engine.base.Sides;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.events.TradeEvents;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderExtras;
 import io.unidatum.exchange.engine.state.OrderFunds;
@@ -24,12 +24,12 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  */
 public final class TradeSettlement implements IndexedListener {
     private final ExchangeState state;
+    private final AccountRegistry accounts;
     private final OrderExtras extras;
     private final OrderRecords orders;
     private final SpecialTerms terms;
     private final ListTerms lists;
     private final OrderFunds funds;
-    private final Balances balances;
     private final TradeEvents events;
     private final SpecialOrderEvents specialEvents;
     private final OrderExecution execution;
@@ -44,12 +44,12 @@ public final class TradeSettlement implements IndexedListener {
             final OrderExecution execution,
             final FirmVolumes volumes) {
         this.state = state;
+        this.accounts = state.accounts;
         this.extras = state.extras;
         this.orders = state.orders;
         this.terms = state.terms;
         this.lists = state.lists;
         this.funds = state.funds;
-        this.balances = state.balances;
         this.events = events;
         this.specialEvents = specialEvents;
         this.execution = execution;
@@ -92,16 +92,13 @@ public final class TradeSettlement implements IndexedListener {
 
         settle(maker, instrument, quantity, notional, makerFee);
         settle(taker, instrument, quantity, notional, takerFee);
-        if (lists.contains(maker)) {
-            execution.exits().onFill(maker, lots);
+        final boolean isSpecial = orders.isSpecial(maker) || orders.isSpecial(taker);
+        if (isSpecial) {
+            updateExits(maker, taker, lots);
         }
-        if (lists.contains(taker)) {
-            execution.exits().onFill(taker, lots);
-        }
-        final StopLosses stopLosses = execution.stopLosses();
-        final int makersStop = orders.isSpecial(maker) ? stopLosses.shrinkStopOf(maker, lots) : NO_ORDER;
-        final int takersStop = orders.isSpecial(taker) ? stopLosses.shrinkStopOf(taker, lots) : NO_ORDER;
-        balances.addAvailable(state.feeAccount(), instrument.quote, makerFee + takerFee);
+        final int makersStop = isSpecial ? execution.stopLosses().shrinkStopOf(maker, lots) : NO_ORDER;
+        final int takersStop = isSpecial ? execution.stopLosses().shrinkStopOf(taker, lots) : NO_ORDER;
+        accounts.addToBalance(state.feeAccount(), instrument.quoteSlot, makerFee + takerFee, 0);
         instrument.traded(ticks);
         if (state.tracksPositions()) {
             final AccountPosition makersPosition = fillPosition(maker, instrument, quantity, notional);
@@ -122,6 +119,24 @@ public final class TradeSettlement implements IndexedListener {
                 takerFee,
                 auction,
                 state.fees.volumeAsset() == 0 ? 0 : volumes.count(maker, taker, quantity, notional));
+        if (isSpecial) {
+            updateOtherLegs(maker, makersStop, taker, takersStop, lots);
+        }
+    }
+
+    private void updateExits(final int maker, final int taker, final long lots) {
+        if (lists.contains(maker)) {
+            execution.exits().onFill(maker, lots);
+        }
+        if (lists.contains(taker)) {
+            execution.exits().onFill(taker, lots);
+        }
+    }
+
+    /** Reports the stops that a trade has shrunk, and cancels the other legs that it has made obsolete. */
+    private void updateOtherLegs(
+            final int maker, final int makersStop, final int taker, final int takersStop, final long lots) {
+        final StopLosses stopLosses = execution.stopLosses();
         if (makersStop != NO_ORDER) {
             stopLosses.reportShrunk(makersStop, lots);
         }
@@ -214,22 +229,19 @@ public final class TradeSettlement implements IndexedListener {
 
     private void settle(
             final int order, final Instrument instrument, final long quantity, final long notional, final long fee) {
+        final long hold = funds.holdAfterFill(order, instrument);
         final int account = orders.account(order);
-        final long hold = funds.holdAfterFill(order);
+        final int side = orders.sideOrdinal(order);
         final long released = orders.hold(order) - hold;
-        funds.changeHold(order, hold);
-        final KeySpendingLimit spendingLimit = funds.spendingLimit(order);
-        if (spendingLimit != null) {
-            spendingLimit.spend(orders.isBuy(order) ? notional + fee : quantity, state.time);
-        }
-        if (orders.isBuy(order)) {
-            balances.add(account, instrument.quote, released - notional - fee, -released);
-            balances.addAvailable(account, instrument.base, quantity);
+        final long spent = Sides.choose(side, notional + fee, quantity);
+        if (accounts.hasSpendingLimits(account)) {
+            funds.spend(order, spent, hold, state.time);
         } else {
-            // An OCO limit leg that was reduced releases more than it sells, because its hold covers the other leg too.
-            balances.add(account, instrument.base, released - quantity, -released);
-            balances.addAvailable(account, instrument.quote, notional - fee);
+            orders.hold(order, hold);
         }
+        // More can be released than is spent: after a price improvement, or if the hold covered a larger other leg.
+        accounts.addToBalance(account, instrument.heldSlot(side), released - spent, -released);
+        accounts.addToBalance(account, instrument.heldSlot(1 - side), Sides.choose(side, quantity, notional - fee), 0);
     }
 
     private AccountPosition fillPosition(

@@ -90,6 +90,11 @@ public final class TriggerCascade {
         last = instrument;
     }
 
+    /** Whether {@link #run} may have anything to do. */
+    public boolean hasWork() {
+        return first != null || exits.hasQueued();
+    }
+
     /** Drains the queues of all instruments whose status allows triggered orders to execute. */
     public void run() {
         run(ignoredOutcome);
@@ -135,14 +140,15 @@ public final class TriggerCascade {
         }
         orders.instrument(order).triggers.remove(order);
         if (!orders.isConditional(order)) {
-            execution.execute(order, ignoredOutcome);
+            execution.execute(order, orders.instrument(order), ignoredOutcome);
             return;
         }
         if (!orders.has(order, OrderFlag.SUSPENDED)) {
             trigger(order, outcome);
         }
         orders.removeFlags(order, OrderFlag.INTERRUPTED);
-        execution.execute(order, orders.id(order) == outcome.orderId ? outcome : ignoredOutcome);
+        execution.execute(
+                order, orders.instrument(order), orders.id(order) == outcome.orderId ? outcome : ignoredOutcome);
     }
 
     /**

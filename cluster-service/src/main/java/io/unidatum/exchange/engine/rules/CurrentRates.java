@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.rules;
 
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderExtras;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
@@ -26,28 +27,26 @@ public final class CurrentRates {
     }
 
     /** Returns the hold that an open order would need at a new price and open quantity, including any rate change. */
-    public long holdFor(final int order, final long ticks, final long lots) {
+    public long holdFor(final int order, final Instrument instrument, final long ticks, final long lots) {
         if (!isRepriced(order, lots)) {
-            return funds.holdFor(order, ticks, lots);
+            return funds.holdFor(order, instrument, ticks, lots);
         }
         final int makerRate = orders.makerRate(order);
         final int takerRate = orders.takerRate(order);
-        beforeResize(order, lots);
-        final long hold = funds.holdFor(order, ticks, lots);
+        beforeResize(order, instrument, lots);
+        final long hold = funds.holdFor(order, instrument, ticks, lots);
         extras.changeRates(order, makerRate, takerRate);
         return hold;
     }
 
     /** Updates the rates if the order grows. Call before changing its open quantity at the owner's request. */
-    public void beforeResize(final int order, final long lots) {
+    public void beforeResize(final int order, final Instrument instrument, final long lots) {
         if (isRepriced(order, lots)) {
             final int master = accounts.master(orders.account(order));
             extras.changeRates(
                     order,
-                    state.fees.makerRate(
-                            orders.instrument(order).id, accounts.feeTier(master), accounts.earnedTier(master)),
-                    state.fees.takerRate(
-                            orders.instrument(order).id, accounts.feeTier(master), accounts.earnedTier(master)));
+                    state.fees.makerRate(instrument.id, accounts.feeTier(master), accounts.earnedTier(master)),
+                    state.fees.takerRate(instrument.id, accounts.feeTier(master), accounts.earnedTier(master)));
         }
     }
 

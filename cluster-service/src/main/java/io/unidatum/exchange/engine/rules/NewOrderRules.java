@@ -1,12 +1,7 @@
 package io.unidatum.exchange.engine.rules;
 
-import static io.unidatum.exchange.protocol.LittleEndian.getInt;
-import static io.unidatum.exchange.protocol.LittleEndian.getLong;
-import static io.unidatum.exchange.protocol.LittleEndian.getUnsignedShort;
-
-import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.base.OrderFlag;
-import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.command.OrderFields;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.SelfTrades;
@@ -19,26 +14,8 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
-/**
- * Validates the combinations of fields in a NewOrder, independently of balances and the order book. What a plain order
- * needs is read directly from the array of the {@link Command}.
- */
+/** Validates the combinations of fields in a NewOrder, independently of balances and the order book. */
 public final class NewOrderRules {
-
-    /** The side, type, time in force and self-trade prevention are consecutive bytes, which are read as one word. */
-    private static final int CODES = NewOrderDecoder.sideEncodingOffset();
-
-    private static final int TYPE_SHIFT = Byte.SIZE * (NewOrderDecoder.orderTypeEncodingOffset() - CODES);
-    private static final int TIME_IN_FORCE_SHIFT = Byte.SIZE * (NewOrderDecoder.timeInForceEncodingOffset() - CODES);
-    private static final int PREVENTION_SHIFT =
-            Byte.SIZE * (NewOrderDecoder.selfTradePreventionEncodingOffset() - CODES);
-    private static final int CANCEL_NEWEST = SelfTradePrevention.CANCEL_NEWEST.value();
-    private static final int NO_PREVENTION = SelfTradePrevention.NULL_VAL.value();
-    private static final int LIMIT = OrderType.LIMIT.value();
-    private static final int GTC = TimeInForce.GTC.value();
-    private static final int IOC = TimeInForce.IOC.value();
-    private static final int BUY = Side.BUY.value();
-    private static final int SELL = Side.SELL.value();
 
     private NewOrderRules() {}
 
@@ -62,58 +39,15 @@ public final class NewOrderRules {
                 && (order.flags().getRaw() & ~knownFlags(state)) == 0;
     }
 
-    /**
-     * Detects the common case: a GTC or IOC limit order with no other options. Only its price, quantity and client
-     * order id remain to be checked. Raw bytes are compared because decoding the enums is slower.
-     */
-    public static boolean isPlainLimit(final NewOrderDecoder order, final int codes) {
-        final int side = codes & 0xff;
-        final int timeInForce = codes >>> TIME_IN_FORCE_SHIFT & 0xff;
-        final int prevention = codes >>> PREVENTION_SHIFT & 0xff;
-        return (side == BUY | side == SELL)
-                && (codes >>> TYPE_SHIFT & 0xff) == LIMIT
-                && (timeInForce == GTC | timeInForce == IOC)
-                && (prevention == CANCEL_NEWEST | prevention == NO_PREVENTION)
-                && others(order) == 0;
-    }
-
-    /** Reads the raw bytes of the order's enums. */
-    public static int codes(final NewOrderDecoder order) {
-        return getInt(order.buffer().byteArray(), order.offset() + CODES);
-    }
-
-    /** The side in {@link #codes} that are known to be valid. */
-    public static BookSide side(final int codes) {
-        return (codes & 0xff) == BUY ? BookSide.BUY : BookSide.SELL;
-    }
-
-    /** The time in force in the {@link #codes} of a plain limit order. */
-    public static TimeInForce plainTimeInForce(final int codes) {
-        return (codes >>> TIME_IN_FORCE_SHIFT & 0xff) == GTC ? TimeInForce.GTC : TimeInForce.IOC;
-    }
-
     /** Whether the order uses only features of encoding version 1: limit or market, GTC or IOC, and no options. */
-    public static boolean isPlain(final NewOrderDecoder order) {
+    public static boolean isPlain(final NewOrderDecoder order, final OrderFields fields) {
         final OrderType type = order.orderType();
         final TimeInForce timeInForce = order.timeInForce();
         final SelfTradePrevention prevention = SelfTrades.chosen(order.selfTradePreventionRaw());
         return (type == OrderType.LIMIT && (timeInForce == TimeInForce.GTC || timeInForce == TimeInForce.IOC)
                         || type == OrderType.MARKET && timeInForce == TimeInForce.IOC)
                 && (prevention == SelfTradePrevention.CANCEL_NEWEST || prevention == SelfTradePrevention.NULL_VAL)
-                && others(order) == 0;
-    }
-
-    /** Returns zero if no optional field or flag is set. */
-    private static long others(final NewOrderDecoder order) {
-        final byte[] bytes = order.buffer().byteArray();
-        final int at = order.offset();
-        return getLong(bytes, at + NewOrderDecoder.stopPriceEncodingOffset())
-                | getLong(bytes, at + NewOrderDecoder.displayQuantityEncodingOffset())
-                | getLong(bytes, at + NewOrderDecoder.expireTimeEncodingOffset())
-                | getLong(bytes, at + NewOrderDecoder.quoteAmountEncodingOffset())
-                | getUnsignedShort(bytes, at + NewOrderDecoder.flagsEncodingOffset())
-                | trailingOffset(order)
-                | trailingRate(order);
+                && !fields.hasOptions();
     }
 
     /** Whether type, time in force and flags are compatible. */
@@ -166,20 +100,10 @@ public final class NewOrderRules {
     }
 
     public static long trailingOffset(final NewOrderDecoder order) {
-        if (order.actingVersion() < NewOrderDecoder.trailingOffsetSinceVersion()) {
-            return 0;
-        }
-        final long offset =
-                getLong(order.buffer().byteArray(), order.offset() + NewOrderDecoder.trailingOffsetEncodingOffset());
-        return offset == NewOrderDecoder.trailingOffsetNullValue() ? 0 : offset;
+        return order.trailingOffset() == NewOrderDecoder.trailingOffsetNullValue() ? 0 : order.trailingOffset();
     }
 
     public static int trailingRate(final NewOrderDecoder order) {
-        if (order.actingVersion() < NewOrderDecoder.trailingRateSinceVersion()) {
-            return 0;
-        }
-        final int rate =
-                getInt(order.buffer().byteArray(), order.offset() + NewOrderDecoder.trailingRateEncodingOffset());
-        return rate == NewOrderDecoder.trailingRateNullValue() ? 0 : rate;
+        return order.trailingRate() == NewOrderDecoder.trailingRateNullValue() ? 0 : order.trailingRate();
     }
 }

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
+import io.unidatum.exchange.engine.state.AccountBalances;
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.AccountRecords;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import java.util.BitSet;
 
@@ -17,7 +17,7 @@ final class AccountCapture implements SnapshotCapture.Scan {
     private final ProtectionSnapshotWriter protections;
     private final FeeSnapshot fees;
     private final MakerSnapshot makers;
-    private final Balances.Visitor balanceCopier = this::copyBalance;
+    private final AccountBalances.Visitor balanceCopier = this::copyBalance;
     private final BitSet copied;
     private final int end;
     private final long time;
@@ -65,7 +65,7 @@ final class AccountCapture implements SnapshotCapture.Scan {
         if (account < end && !copied.get(AccountRecords.number(account))) {
             copied.set(AccountRecords.number(account));
             copy(account);
-            state.balances.forEach(account, balanceCopier);
+            state.accounts.forEachBalance(account, balanceCopier);
             copyPositions(account);
         }
     }

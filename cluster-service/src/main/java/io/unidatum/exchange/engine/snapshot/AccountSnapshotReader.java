@@ -81,7 +81,7 @@ final class AccountSnapshotReader {
             state.accountOrders.sort(each);
             // Recount now that the OCO legs are linked, because a pair counts only once.
             state.openQuantities.recountAll(each);
-            state.balances.forEach(each, (owner, slot, available, amount) -> held[slot] += amount);
+            state.accounts.forEachBalance(each, (owner, slot, available, amount) -> held[slot] += amount);
         }
         for (final Withdrawal each : state.withdrawals.sorted()) {
             held[each.asset().slot] -= each.hold();
@@ -141,8 +141,8 @@ final class AccountSnapshotReader {
         final int owner = state.accounts.get(balance.account());
         final Asset asset = state.assets.get(balance.assetId());
         check(owner != NO_ACCOUNT && asset != null, "a balance refers to an unknown account or asset");
-        state.balances.addAvailable(owner, asset, balance.available() + balance.held());
-        state.balances.hold(owner, asset, balance.held());
+        state.accounts.addAvailable(owner, asset, balance.available() + balance.held());
+        state.accounts.hold(owner, asset, balance.held());
         asset.supply += balance.available() + balance.held();
     }
 

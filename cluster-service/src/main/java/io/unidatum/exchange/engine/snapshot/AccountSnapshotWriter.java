@@ -54,7 +54,7 @@ final class AccountSnapshotWriter {
 
     void balances(final int account, final AssetRegistry assets) {
         for (final Asset asset : assets.sorted()) {
-            if (state.balances.holds(account, asset)) {
+            if (state.accounts.holds(account, asset)) {
                 balance(account, asset);
             }
         }
@@ -65,8 +65,8 @@ final class AccountSnapshotWriter {
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .account(state.accounts.id(account))
                 .assetId(asset.id)
-                .available(state.balances.available(account, asset))
-                .held(state.balances.held(account, asset));
+                .available(state.accounts.available(account, asset))
+                .held(state.accounts.held(account, asset));
         output.emit(BalanceStateEncoder.BLOCK_LENGTH);
     }
 

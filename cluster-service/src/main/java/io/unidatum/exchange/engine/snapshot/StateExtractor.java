@@ -116,7 +116,7 @@ public final class StateExtractor {
     }
 
     private void writeBalances(final int account) {
-        state.balances.forEach(
+        state.accounts.forEachBalance(
                 account, (owner, slot, available, held) -> accounts.balance(account, state.assets.inSlot(slot)));
     }
 

@@ -121,7 +121,7 @@ public final class AccountDetails {
         obtain(account).maxOpenOrders = value;
     }
 
-    /** The records of its further {@link Balances} by asset slot; null if it has never had any. */
+    /** The records of its {@link FurtherBalances} by asset slot; null if it has never had any. */
     Int2IntHashMap furtherBalances(final int account) {
         return read(account).furtherBalances;
     }

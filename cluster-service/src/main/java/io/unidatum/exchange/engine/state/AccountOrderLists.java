@@ -57,26 +57,19 @@ public final class AccountOrderLists {
     }
 
     /** Inserts an order in id order, searching from the tail because new orders have the highest ids. */
-    void add(final int account, final int order) {
-        if (orders.id(order) > highestId) {
+    void add(final int account, final int order, final long id) {
+        if (id > highestId) {
+            highestId = id;
             append(account, order);
         } else {
             insert(account, order);
         }
     }
 
-    /** Appends an order. Unless it has the account's highest id, the caller must call {@link #sort} afterwards. */
-    void append(final int account, final int order) {
-        makeRoomFor(order);
-        final int last = accounts.lastOrder(account);
-        links[predecessor(order)] = last;
-        links[successor(order)] = NO_ORDER;
-        links[successor(last)] = order;
-        accounts.lastOrder(account, order);
-        if (last == NO_ORDER) {
-            accounts.firstOrder(account, order);
-        }
+    /** Adds an order regardless of its id. The caller must call {@link #sort} afterwards. */
+    void restore(final int account, final int order) {
         highestId = Math.max(highestId, orders.id(order));
+        append(account, order);
     }
 
     void remove(final int account, final int order) {
@@ -95,6 +88,21 @@ public final class AccountOrderLists {
         sorted.sort(Comparator.comparingLong(orders::id));
         join(account, NO_ORDER, NO_ORDER);
         sorted.forEach(order -> append(account, order));
+    }
+
+    /** Prefetches the links of a record that holds or has held an open order. */
+    public long touch(final int record) {
+        return links[predecessor(record)];
+    }
+
+    private void append(final int account, final int order) {
+        makeRoomFor(order);
+        final int last = accounts.lastOrder(account);
+        links[predecessor(order)] = last;
+        links[successor(order)] = NO_ORDER;
+        links[successor(last)] = order;
+        accounts.lastOrder(account, order);
+        accounts.firstOrder(account, ifNone(last, order, accounts.firstOrder(account)));
     }
 
     private void insert(final int account, final int order) {

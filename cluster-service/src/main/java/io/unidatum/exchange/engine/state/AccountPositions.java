@@ -72,15 +72,9 @@ public final class AccountPositions {
         }
     }
 
-    /** Drops a few unused entries. Call this between commands only, because handlers hold on to blank positions. */
-    public void dropUnused() {
-        if (unused.size() > KEPT_UNUSED) {
-            dropExcess();
-        }
-    }
-
-    private void dropExcess() {
-        for (int i = 0; i < DROPPED_PER_COMMAND && unused.size() > KEPT_UNUSED; i++) {
+    /** Drops a few unused entries per command. Call this only afterwards, because handlers hold on to them. */
+    public void dropUnused(final int commands) {
+        for (int i = 0; i < DROPPED_PER_COMMAND * commands && unused.size() > KEPT_UNUSED; i++) {
             final AccountPosition position = unused.remove();
             position.isQueued = false;
             if (isUnused(position)) {

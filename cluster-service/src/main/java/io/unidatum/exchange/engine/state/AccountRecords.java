@@ -28,7 +28,7 @@ import io.unidatum.exchange.protocol.FeeSchedule;
  * </pre>
  *
  * <p>The count is that of its balances that are not zero. An asset is stored as its slot plus one. The two words of a
- * balance are called a cell, which {@link Balances} addresses by the index of its first word.
+ * balance are called a cell, which {@link AccountBalances} addresses by the index of its first word.
  */
 public abstract class AccountRecords extends RecordTable {
     public static final int NO_ACCOUNT = NONE;
@@ -54,14 +54,14 @@ public abstract class AccountRecords extends RecordTable {
     private static final int CELL_WORDS = 2;
 
     // The upper half of the word STATE.
-    private static final int FEE_TIER_SHIFT = 32;
-    private static final int EARNED_TIER_SHIFT = 40;
-    private static final int BALANCE_COUNT_SHIFT = 48;
+    private static final int FEE_TIER_SHIFT = 0;
+    private static final int EARNED_TIER_SHIFT = 8;
+    private static final int BALANCE_COUNT_SHIFT = 16;
     private static final int BALANCE_COUNT_MASK = 0x7ff;
-    private static final long BLOCKED = 1L << 59;
-    private static final long LIMITED = 1L << 60;
-    private static final long HAS_SPENDING_LIMITS = 1L << 61;
-    private static final long HAS_OPEN_ORDER_LIMIT = 1L << 62;
+    private static final int BLOCKED = 1 << 27;
+    private static final int LIMITED = 1 << 28;
+    private static final int HAS_SPENDING_LIMITS = 1 << 29;
+    private static final int HAS_OPEN_ORDER_LIMIT = 1 << 30;
 
     private static final long ONE_PER_ASSET = 0x0001_0001_0001_0001L;
     private static final long HIGH_BIT_PER_ASSET = ONE_PER_ASSET << Short.SIZE - 1;
@@ -80,7 +80,7 @@ public abstract class AccountRecords extends RecordTable {
 
     /** Creates the record of a master account. */
     final int createRecord(final long id) {
-        final int account = allocateCleared();
+        final int account = allocateCleared(WORDS);
         set(account, ID, id);
         setLow(account, STATE, account);
         earnedTier(account, FeeSchedule.NONE);
@@ -255,12 +255,18 @@ public abstract class AccountRecords extends RecordTable {
         }
     }
 
-    final int balanceCount(final int account) {
-        return (int) (get(account, STATE) >>> BALANCE_COUNT_SHIFT) & BALANCE_COUNT_MASK;
+    /** Prefetches both lines of an account, which may be NO_ACCOUNT. */
+    public long touch(final int account) {
+        return getUnchecked(account, ID) + getUnchecked(account, FIRST_CELL);
+    }
+
+    /** The number of assets in which the balance is not zero. */
+    public final int balanceCount(final int account) {
+        return getHigh(account, STATE) >>> BALANCE_COUNT_SHIFT & BALANCE_COUNT_MASK;
     }
 
     final void countBalances(final int account, final int change) {
-        add(account, STATE, (long) change << BALANCE_COUNT_SHIFT);
+        setHigh(account, STATE, getHigh(account, STATE) + (change << BALANCE_COUNT_SHIFT));
     }
 
     /** Finds the cell of an asset by comparing all four assets at once; NO_CELL if the record has none. */
@@ -307,7 +313,7 @@ public abstract class AccountRecords extends RecordTable {
         if (now - rateWindowStart(account) >= RATE_WINDOW_NS) {
             rateWindow(account, now, 1);
         } else if (rateWindowCount(account) < Integer.MAX_VALUE) {
-            add(account, RATE, 1);
+            setLow(account, RATE, rateWindowCount(account) + 1);
         }
     }
 
@@ -321,18 +327,18 @@ public abstract class AccountRecords extends RecordTable {
     }
 
     private int getByte(final int account, final int shift) {
-        return (int) (get(account, STATE) >>> shift) & 0xff;
+        return getHigh(account, STATE) >>> shift & 0xff;
     }
 
     private void setByte(final int account, final int shift, final int value) {
-        set(account, STATE, get(account, STATE) & ~(0xffL << shift) | (value & 0xffL) << shift);
+        setHigh(account, STATE, getHigh(account, STATE) & ~(0xff << shift) | (value & 0xff) << shift);
     }
 
-    private boolean is(final int account, final long bit) {
-        return (get(account, STATE) & bit) != 0;
+    private boolean is(final int account, final int bit) {
+        return (getHigh(account, STATE) & bit) != 0;
     }
 
-    private void mark(final int account, final long bit, final boolean value) {
-        set(account, STATE, value ? get(account, STATE) | bit : get(account, STATE) & ~bit);
+    private void mark(final int account, final int bit, final boolean value) {
+        setHigh(account, STATE, value ? getHigh(account, STATE) | bit : getHigh(account, STATE) & ~bit);
     }
 }

@@ -11,7 +11,7 @@ import org.agrona.collections.Long2LongHashMap;
  * All accounts, including the reserved ones, by id and in the order of their ids. Ids below 2<sup>24</sup> index
  * directly into paged arrays. Higher ids, which an operator may also assign, use a hash map.
  */
-public final class AccountRegistry extends AccountRecords {
+public final class AccountRegistry extends AccountBalances {
     private static final int PAGE_BITS = 12;
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
     private static final int PAGES = 1 << 12;

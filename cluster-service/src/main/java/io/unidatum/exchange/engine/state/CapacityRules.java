@@ -21,6 +21,12 @@ public final class CapacityRules {
 
     private Capacity limits;
 
+    /** The three of them that every order reads. */
+    private long unreservedOrders;
+
+    private long unreservedPositions;
+    private long unreservedBalances;
+
     CapacityRules(final ExchangeState state) {
         this.state = state;
         limits(Capacity.MAXIMUM);
@@ -35,6 +41,9 @@ public final class CapacityRules {
         for (final Resource resource : Resource.values()) {
             unreserved[resource.ordinal()] = value.get(resource) - value.reserve(resource);
         }
+        unreservedOrders = unreserved(Resource.ORDERS);
+        unreservedPositions = unreserved(Resource.POSITIONS);
+        unreservedBalances = unreserved(Resource.BALANCES);
     }
 
     /** The part of a limit that every firm may use. */
@@ -50,7 +59,7 @@ public final class CapacityRules {
         return switch (resource) {
             case ORDERS -> state.openOrders.size();
             case ACCOUNTS -> state.accounts.size();
-            case BALANCES -> state.balances.size();
+            case BALANCES -> state.accounts.totalBalanceCount();
             case POSITIONS -> state.positions.size();
             case API_KEYS -> state.apiKeys.size();
             case SPENDING_LIMITS -> state.spendingLimits.size();
@@ -73,10 +82,7 @@ public final class CapacityRules {
      * @param more the net change, which always passes unless it is positive.
      */
     public RejectReason check(final Resource resource, final int account, final int more) {
-        return check(resource, usage(resource), account, more);
-    }
-
-    private RejectReason check(final Resource resource, final long usage, final int account, final int more) {
+        final long usage = usage(resource);
         return more <= 0 || usage + more <= unreserved(resource)
                 ? RejectReason.NONE
                 : checkReserve(resource, usage + more, account, more);
@@ -100,7 +106,10 @@ public final class CapacityRules {
         if (!state.accounts.mayOpen(account, more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
-        final RejectReason reason = check(Resource.ORDERS, state.openOrders.size(), account, more);
+        final long after = (long) state.openOrders.size() + more;
+        final RejectReason reason = more <= 0 || after <= unreservedOrders
+                ? RejectReason.NONE
+                : checkReserve(Resource.ORDERS, after, account, more);
         return reason == RejectReason.NONE && more > 0 ? checkFill(account, instrument) : reason;
     }
 
@@ -110,16 +119,16 @@ public final class CapacityRules {
      */
     public RejectReason checkFill(final int account, final Instrument instrument) {
         final RejectReason reason = checkPosition(account, instrument);
-        if (reason != RejectReason.NONE || state.balances.size() < unreserved(Resource.BALANCES)) {
+        if (reason != RejectReason.NONE || state.accounts.totalBalanceCount() < unreservedBalances) {
             return reason;
         }
         return checkBalance(
-                account, state.balances.holds(account, instrument.base) ? instrument.quote : instrument.base);
+                account, state.accounts.holds(account, instrument.base) ? instrument.quote : instrument.base);
     }
 
     /** Checks that the account has a position in the instrument, or that there is room for one. */
     public RejectReason checkPosition(final int account, final Instrument instrument) {
-        if (state.positions.size() < unreserved(Resource.POSITIONS)) {
+        if (state.positions.size() < unreservedPositions) {
             return RejectReason.NONE;
         }
         final AccountPosition position = state.positions.get(account, instrument);
@@ -128,7 +137,7 @@ public final class CapacityRules {
 
     /** Checks that the account has a balance in the asset, or that there is room for one. */
     public RejectReason checkBalance(final int account, final Asset asset) {
-        return state.balances.holds(account, asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
+        return state.accounts.holds(account, asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
     }
 
     /**
@@ -163,7 +172,7 @@ public final class CapacityRules {
         return switch (resource) {
             case ORDERS -> state.accounts.openOrders(account);
             case ACCOUNTS -> 1;
-            case BALANCES -> state.balances.count(account);
+            case BALANCES -> state.accounts.balanceCount(account);
             case POSITIONS -> state.details.positionCount(account);
             case API_KEYS -> state.details.apiKeyCount(account);
             case SPENDING_LIMITS -> state.details.spendingLimitCount(account);

@@ -18,7 +18,7 @@ public final class ExchangeState extends VersionGates {
     public final Principals principals = new Principals();
     public final AccountRegistry accounts = new AccountRegistry(barrier);
     public final AccountDetails details = accounts.details;
-    public final Balances balances = new Balances(accounts);
+
     public final ApiKeys apiKeys = new ApiKeys(barrier, details);
     public final OrderRecords orders = new OrderRecords(instruments, accounts);
     public final OrderExtras extras = orders.extras;
@@ -27,7 +27,7 @@ public final class ExchangeState extends VersionGates {
     public final AccountOrderLists accountOrders = new AccountOrderLists(orders, accounts);
     public final SpendingLimitRegistry spendingLimits =
             new SpendingLimitRegistry(barrier, accounts, extras, accountOrders);
-    public final OrderFunds funds = new OrderFunds(orders, balances, spendingLimits);
+    public final OrderFunds funds = new OrderFunds(orders, accounts, spendingLimits);
     public final DepositRegistry deposits = new DepositRegistry();
     public final Withdrawals withdrawals = new Withdrawals(barrier, accounts);
     public final AccountPositions positions = new AccountPositions(orders, accounts);

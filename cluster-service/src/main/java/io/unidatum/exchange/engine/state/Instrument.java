@@ -10,6 +10,7 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Divisor;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.Sides;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.function.IntConsumer;
@@ -23,6 +24,11 @@ public final class Instrument implements Timed {
 
     public final Asset base;
     public final Asset quote;
+
+    /** The assets' slots, which every order needs. Reading them from the assets would take further cache lines. */
+    public final int baseSlot;
+
+    public final int quoteSlot;
     public final long tickSize;
     public final long lotSize;
     public final Divisor tick;
@@ -76,7 +82,7 @@ public final class Instrument implements Timed {
     public Instrument nextInCascade;
 
     private final OrderRecords orders;
-    private final Asset[] heldAssets;
+
     private Purge purge;
     private boolean isClosedByPurge;
     private long restoredOrders;
@@ -92,6 +98,8 @@ public final class Instrument implements Timed {
         id = terms.id();
         base = terms.base();
         quote = terms.quote();
+        baseSlot = base.slot;
+        quoteSlot = quote.slot;
         tickSize = terms.tickSize();
         lotSize = terms.lotSize();
         tick = new Divisor(tickSize);
@@ -102,7 +110,7 @@ public final class Instrument implements Timed {
         notionalPerTickLot = Money.notionalPerTickLot(tickSize, lotSize);
         minTickLots = 1 + (ProtocolLimits.MIN_NOTIONAL - 1) / notionalPerTickLot;
         this.orders = orders;
-        heldAssets = new Asset[] {quote, base};
+
         book = new IndexedBook(orders, listener, pools);
         triggers = new TriggerBook(orders);
         expiries = new Expiries(orders);
@@ -162,8 +170,8 @@ public final class Instrument implements Timed {
 
     /** Puts an order at the back of its price level. The caller writes OrderRested next. */
     public void rest(final int order) {
-        book.rest(order);
         onQueued(order);
+        book.rest(order, orders.sideOrdinal(order));
     }
 
     /** Notes that the instrument's next event puts an order at the back of its price level. */
@@ -178,7 +186,7 @@ public final class Instrument implements Timed {
      *     of later orders because orders cannot outnumber the past events.
      */
     public void restore(final int order, final long publicId) {
-        book.rest(order);
+        book.rest(order, orders.sideOrdinal(order));
         orders.priority(order, publicId == 0 ? ++restoredOrders : publicId);
     }
 
@@ -214,7 +222,12 @@ public final class Instrument implements Timed {
 
     /** The asset that orders of a side hold, by the ordinal of their {@link BookSide}. */
     public Asset heldAsset(final int sideOrdinal) {
-        return heldAssets[sideOrdinal];
+        return sideOrdinal == BookSide.BUY.ordinal() ? quote : base;
+    }
+
+    /** The slot of the {@link #heldAsset}. */
+    public int heldSlot(final int sideOrdinal) {
+        return (int) Sides.choose(sideOrdinal, quoteSlot, baseSlot);
     }
 
     public long nextSequence() {
@@ -249,12 +262,17 @@ public final class Instrument implements Timed {
 
     /** Whether more lots can be added without the side's resting and waiting quantity exceeding 63 bits. */
     public boolean hasRoomFor(final int order, final long moreLots) {
-        return hasRoomFor(orders.side(order), moreLots);
+        return sideHasRoomFor(orders.sideOrdinal(order), moreLots);
     }
 
     /** Whether more lots fit on a side without overflowing its total. A decrease always fits. */
     public boolean hasRoomFor(final BookSide side, final long moreLots) {
-        final long open = Money.add(book.openQuantity(side), triggers.lotsToRest(side));
+        return sideHasRoomFor(side.ordinal(), moreLots);
+    }
+
+    /** As {@link #hasRoomFor(BookSide, long)}, given the side's ordinal. */
+    public boolean sideHasRoomFor(final int sideOrdinal, final long moreLots) {
+        final long open = Money.add(book.openQuantity(sideOrdinal), triggers.lotsToRest(sideOrdinal));
         return moreLots <= 0 || open != Money.OVERFLOW && moreLots <= lot.maxQuotient - open;
     }
 

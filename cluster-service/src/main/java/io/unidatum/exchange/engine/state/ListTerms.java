@@ -51,7 +51,7 @@ public final class ListTerms extends RecordTable {
 
     /** Makes an order part of a list. The list's id is assigned when the list is accepted. */
     public void enlist(final int order, final ListType type, final int size, final ClientOrderId clientListId) {
-        final int record = allocateCleared();
+        final int record = allocateCleared(WORDS);
         terms.listRecord(order, record);
         set(record, CLIENT_LIST_ID, clientListId.word0());
         set(record, CLIENT_LIST_ID + 1, clientListId.word1());

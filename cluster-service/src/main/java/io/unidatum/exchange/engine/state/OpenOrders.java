@@ -6,6 +6,7 @@ import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.HashIndex;
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.command.OrderFields;
 import java.util.function.IntConsumer;
 
 /** All open orders, by id, by client order id and in the lists of their accounts. */
@@ -13,7 +14,7 @@ public final class OpenOrders {
     private final OrderRecords orders;
     private final AccountRecords accounts;
     private final OrderIndex byId;
-    private final ClientOrderIndex byClientId;
+    private final HashIndex byClientId = new HashIndex();
     private final AccountOrderLists byAccount;
     private final AccountPositions positions;
     private final OpenQuantities quantities;
@@ -30,9 +31,9 @@ public final class OpenOrders {
         this.barrier = barrier;
         this.orders = orders;
         this.accounts = accounts;
-        byId = new OrderIndex(orders, hashing);
+        byId = new OrderIndex(hashing);
         this.byAccount = byAccount;
-        byClientId = new ClientOrderIndex(orders);
+
         this.positions = positions;
         this.quantities = quantities;
     }
@@ -49,12 +50,27 @@ public final class OpenOrders {
 
     /** An open order of any account; null if the id is unknown. */
     public int get(final long orderId) {
-        return barrier.preserveOrder(byId.find(orderId));
+        return barrier.preserveOrder(byId.find(orders, orderId));
     }
 
     /** The account's open order with a client order id that has been hashed; NO_ORDER if there is none. */
     public int get(final int account, final ClientOrderId clientOrderId) {
-        return clientOrderId.isEmpty() ? NO_ORDER : barrier.preserveOrder(byClientId.find(account, clientOrderId));
+        final int hash = clientOrderId.hash();
+        if (hash == ClientOrderId.NO_HASH) {
+            return NO_ORDER;
+        }
+        for (int place = byClientId.first(hash); place != HashIndex.NONE; place = byClientId.next(place, hash)) {
+            final int order = byClientId.number(place);
+            if (orders.account(order) == account && orders.hasClientOrderId(order, clientOrderId)) {
+                return barrier.preserveOrder(order);
+            }
+        }
+        return NO_ORDER;
+    }
+
+    /** The account's open order that a command names; NO_ORDER if there is none. */
+    public int named(final int account, final OrderFields name) {
+        return name.orderId() != 0 ? get(account, name.orderId()) : get(account, name.clientOrderId());
     }
 
     /** Returns the order that most likely has this id, or null; see {@code Lookahead}. */
@@ -64,7 +80,7 @@ public final class OpenOrders {
 
     /** The index by client order id, exposed for {@code Lookahead}. */
     public HashIndex byClientIdIndex() {
-        return byClientId.index();
+        return byClientId;
     }
 
     /** Visits all open orders in an unspecified order. */
@@ -77,40 +93,52 @@ public final class OpenOrders {
     }
 
     public void add(final int order) {
-        final int account = orders.account(order);
-        index(account, order);
-        byAccount.add(account, order);
-        quantities.recount(order);
+        byAccount.add(orders.account(order), order, orders.id(order));
+        index(order);
     }
 
     /** Adds an order from a snapshot. The caller must call {@link AccountOrderLists#sort} after loading all orders. */
     public void restore(final int order) {
-        final int account = orders.account(order);
-        index(account, order);
-        byAccount.append(account, order);
-        quantities.recount(order);
+        byAccount.restore(orders.account(order), order);
+        index(order);
     }
 
     public void remove(final int order) {
         final int account = orders.account(order);
+        final int clientHash = orders.clientHash(order);
+        final boolean isQuote = orders.has(order, OrderFlag.MASS_QUOTE);
+        final boolean isLimited = accounts.isLimited(account);
         orders.markClosed(order);
         accounts.countOpenOrders(account, -1);
-        byId.remove(order);
-        byClientId.remove(order);
         byAccount.remove(account, order);
-        if (orders.has(order, OrderFlag.MASS_QUOTE)) {
+        byId.remove(orders, order);
+        if (clientHash != ClientOrderId.NO_HASH) {
+            byClientId.remove(clientHash, order);
+        }
+        if (isQuote) {
             positions.removeQuote(order);
         }
-        quantities.recount(order);
+        if (isLimited) {
+            quantities.recount(order);
+        }
     }
 
-    private void index(final int account, final int order) {
-        byId.add(order);
-        byClientId.add(order);
-        orders.markOpen(order);
+    private void index(final int order) {
+        final int account = orders.account(order);
+        final int clientHash = orders.clientHash(order);
+        final boolean isQuote = orders.has(order, OrderFlag.MASS_QUOTE);
+        final boolean isLimited = accounts.isLimited(account);
         accounts.countOpenOrders(account, 1);
-        if (orders.has(order, OrderFlag.MASS_QUOTE)) {
+        byId.add(orders, order);
+        orders.markOpen(order);
+        if (clientHash != ClientOrderId.NO_HASH) {
+            byClientId.add(clientHash, order);
+        }
+        if (isQuote) {
             positions.of(order).obtainQuotes().add(order, orders);
+        }
+        if (isLimited) {
+            quantities.recount(order);
         }
     }
 }

@@ -85,7 +85,9 @@ public final class OrderExtras extends RecordTable {
     /** Sets the rates for future fills without changing the net fee paid so far. Setting the old rates undoes it. */
     public void changeRates(final int order, final int makerRate, final int takerRate) {
         orders.rates(order, makerRate, takerRate);
-        recomputeFee(order, netFee(order));
+        if (orders.hasExtras(order)) {
+            recomputeFee(order, netFee(order));
+        }
     }
 
     /** The fee on all fills at the current rates, without rebates. */
@@ -178,7 +180,7 @@ public final class OrderExtras extends RecordTable {
 
     private int obtain(final int order) {
         if (!orders.hasExtras(order)) {
-            orders.extrasRecord(order, allocateCleared());
+            orders.extrasRecord(order, allocateCleared(WORDS));
         }
         return orders.extrasRecord(order);
     }

@@ -4,6 +4,7 @@ import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.base.Sides;
 
 /** Computes the funds that orders must hold for their worst case, and keeps holds and spending limits in step. */
 public final class OrderFunds {
@@ -11,44 +12,43 @@ public final class OrderFunds {
     private final OrderExtras extras;
     private final SpecialTerms terms;
     private final ListTerms lists;
-    private final Balances balances;
+    private final AccountBalances accounts;
     private final SpendingLimitRegistry spendingLimits;
 
-    OrderFunds(final OrderRecords orders, final Balances balances, final SpendingLimitRegistry spendingLimits) {
+    OrderFunds(final OrderRecords orders, final AccountBalances accounts, final SpendingLimitRegistry spendingLimits) {
         this.orders = orders;
         this.extras = orders.extras;
         this.terms = orders.terms;
         this.lists = orders.lists;
-        this.balances = balances;
+        this.accounts = accounts;
         this.spendingLimits = spendingLimits;
     }
 
     /** Returns the hold required for a price and open quantity, or OVERFLOW if it exceeds 63 bits. */
     public long holdFor(final int order, final long ticks, final long lots) {
-        final Instrument instrument = orders.instrument(order);
+        return holdFor(order, orders.instrument(order), ticks, lots);
+    }
+
+    /** As {@link #holdFor(int, long, long)}, for a caller that has the order's instrument. */
+    public long holdFor(final int order, final Instrument instrument, final long ticks, final long lots) {
         final long open = instrument.notional(ticks, lots);
         if (open == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
         final int worstRate = Math.max(orders.makerRate(order), orders.takerRate(order));
-        final long worstCost = Money.add(open, extras.feeWith(order, open, worstRate));
-        if (worstCost == Money.OVERFLOW) {
-            return Money.OVERFLOW;
-        }
-        if (orders.hasExtras(order) && orders.isBuy(order)) {
-            final long filled = Money.add(extras.makerNotional(order), extras.takerNotional(order));
-            return Money.add(filled, worstCost) == Money.OVERFLOW ? Money.OVERFLOW : worstCost - extras.fee(order);
-        }
-        // Sides arrive in random order, so a branch would be mispredicted half the time.
-        final long ifSelling = -orders.sideOrdinal(order);
-        return worstCost ^ (worstCost ^ instrument.quantity(lots)) & ifSelling;
+        final long cost = orders.hasExtras(order)
+                ? costAfterFills(order, open, worstRate)
+                : Money.add(open, Money.fee(open, worstRate));
+        return cost == Money.OVERFLOW
+                ? Money.OVERFLOW
+                : Sides.choose(orders.sideOrdinal(order), cost, instrument.quantity(lots));
     }
 
     /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */
-    public long firstHold(final int order) {
-        return terms.isByAmount(order)
+    public long firstHold(final int order, final Instrument instrument) {
+        return isByAmount(order)
                 ? terms.quoteAmount(order)
-                : holdFor(order, orders.price(order), orders.leaves(order));
+                : holdFor(order, instrument, orders.price(order), orders.leaves(order));
     }
 
     /** Returns the hold currently required: the larger of the order's worst case and that of its other leg. */
@@ -80,13 +80,16 @@ public final class OrderFunds {
      * Returns the remaining hold after a fill. A fill can only reduce a buy's worst case. A sell holds just its open
      * base quantity, and bypasses {@link #holdFor} because price improvement could make its overflow check fail.
      */
-    public long holdAfterFill(final int order) {
-        if (terms.isByAmount(order)) {
+    public long holdAfterFill(final int order, final Instrument instrument) {
+        if (orders.leaves(order) == 0) {
+            return 0;
+        }
+        if (isByAmount(order)) {
             return worstHold(order);
         }
         return orders.isBuy(order)
-                ? holdFor(order, orders.price(order), orders.leaves(order))
-                : orders.leavesQuantity(order);
+                ? holdFor(order, instrument, orders.price(order), orders.leaves(order))
+                : instrument.quantity(orders.leaves(order));
     }
 
     /** Holds or releases funds so that the order's hold equals its worst-case cost. */
@@ -96,7 +99,7 @@ public final class OrderFunds {
 
     /** Holds or releases funds of the order's account, so that the order holds the given amount. */
     public void holdExactly(final int order, final long amount) {
-        balances.hold(orders.account(order), orders.heldAsset(order), amount - orders.hold(order));
+        accounts.hold(orders.account(order), orders.heldAsset(order), amount - orders.hold(order));
         changeHold(order, amount);
     }
 
@@ -109,9 +112,18 @@ public final class OrderFunds {
         orders.hold(order, amount);
     }
 
+    /** As {@link #changeHold}, after a fill that counts against the order's spending limit, if it has one. */
+    public void spend(final int order, final long spent, final long newHold, final long now) {
+        changeHold(order, newHold);
+        final KeySpendingLimit limit = spendingLimit(order);
+        if (limit != null) {
+            limit.spend(spent, now);
+        }
+    }
+
     /** The spending limit that an order is charged to, or null. */
     public KeySpendingLimit spendingLimit(final int order) {
-        final int number = extras.spendingLimitNumber(order);
+        final int number = orders.hasExtras(order) ? extras.spendingLimitNumber(order) : 0;
         return number == 0 ? null : spendingLimits.withNumber(number);
     }
 
@@ -133,6 +145,16 @@ public final class OrderFunds {
         extras.spendingLimitNumber(order, limit.number);
     }
 
+    /** Returns what a further notional can cost an order that may have fills, or OVERFLOW. */
+    private long costAfterFills(final int order, final long open, final int worstRate) {
+        final long cost = Money.add(open, extras.feeWith(order, open, worstRate));
+        if (!orders.isBuy(order)) {
+            return cost;
+        }
+        final long filled = Money.add(extras.makerNotional(order), extras.takerNotional(order));
+        return Money.add(filled, cost) == Money.OVERFLOW ? Money.OVERFLOW : cost - extras.fee(order);
+    }
+
     private long needOfOtherLeg(final int order, final long promisedLots, final long ifNone) {
         final int other = terms.linked(order);
         return other == NO_ORDER ? ifNone : needWith(other, orders.price(other), promisedLots);
@@ -143,5 +165,9 @@ public final class OrderFunds {
         return orders.isBuy(order)
                 ? holdFor(order, ticks, lots)
                 : orders.instrument(order).quantity(lots);
+    }
+
+    private boolean isByAmount(final int order) {
+        return orders.isSpecial(order) && terms.isByAmount(order);
     }
 }

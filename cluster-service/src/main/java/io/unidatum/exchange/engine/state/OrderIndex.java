@@ -7,19 +7,18 @@ import io.unidatum.exchange.engine.base.KeyedHash;
 /**
  * Indexes open orders by id. A bucket refers directly to its newest order, and any others are chained from there. Ids
  * are sequential, so the hash keeps neighbouring ids in neighbouring buckets, and adding an order reads no other.
+ * The caller passes the records, so that the compiler finds their page once for both.
  */
 final class OrderIndex {
     private static final int INITIAL_CAPACITY = 1 << 12;
     /** Log2 of the number of consecutive ids that share a block of buckets. */
     private static final int BLOCK_BITS = 8;
 
-    private final OrderRecords orders;
     private final KeyedHash hashing;
     private int[] buckets = new int[INITIAL_CAPACITY];
     private int size;
 
-    OrderIndex(final OrderRecords orders, final KeyedHash hashing) {
-        this.orders = orders;
+    OrderIndex(final KeyedHash hashing) {
         this.hashing = hashing;
     }
 
@@ -28,7 +27,7 @@ final class OrderIndex {
     }
 
     /** The open order with an id; null if there is none. */
-    int find(final long id) {
+    int find(final OrderRecords orders, final long id) {
         int order = likely(id);
         while (order != NO_ORDER && orders.id(order) != id) {
             order = orders.nextInBucket(order);
@@ -42,14 +41,14 @@ final class OrderIndex {
     }
 
     /** Adds an order that has not been marked as open yet. */
-    void add(final int order) {
+    void add(final OrderRecords orders, final int order) {
         if (++size > buckets.length / 2) {
-            grow();
+            grow(orders);
         }
-        link(order);
+        link(orders, order);
     }
 
-    void remove(final int order) {
+    void remove(final OrderRecords orders, final int order) {
         final int bucket = bucket(orders.id(order));
         int before = buckets[bucket];
         if (before == order) {
@@ -63,18 +62,18 @@ final class OrderIndex {
         size--;
     }
 
-    private void link(final int order) {
+    private void link(final OrderRecords orders, final int order) {
         final int bucket = bucket(orders.id(order));
         orders.nextInBucket(order, buckets[bucket]);
         buckets[bucket] = order;
     }
 
     /** Reads the orders in the sequence of their records. Following the chains would miss the cache for each. */
-    private void grow() {
+    private void grow(final OrderRecords orders) {
         buckets = new int[2 * buckets.length];
         for (int record = orders.firstRecord(); record < orders.endRecord(); record = orders.recordAfter(record)) {
             if (orders.holdsOpenOrder(record)) {
-                link(record);
+                link(orders, record);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.IndexedOrders;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.ClientOrderId;
+import io.unidatum.exchange.engine.base.HashIndex;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -59,21 +60,20 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     private static final int WORDS = 16;
 
     // The upper half of the word STATE.
-    private static final int SIDE_SHIFT = 32;
-    private static final int PREVENTION_SHIFT = 33;
-    private static final long PREVENTION = 3L << PREVENTION_SHIFT;
-    private static final long GUARDED = 1L << 35;
-    private static final long ICEBERG = 1L << 36;
-    private static final long OPEN = 1L << 37;
-    private static final long MAY_REST = 1L << 38;
-    private static final long SPECIAL = 1L << 39;
-    private static final int INSTRUMENT_SHIFT = 48;
+    private static final int SIDE = 1;
+    private static final int PREVENTION_SHIFT = 1;
+    private static final int PREVENTION = 3 << PREVENTION_SHIFT;
+    private static final int GUARDED = 1 << 3;
+    private static final int ICEBERG = 1 << 4;
+    private static final int OPEN = 1 << 5;
+    private static final int MAY_REST = 1 << 6;
+    private static final int SPECIAL = 1 << 7;
+    private static final int INSTRUMENT_SHIFT = 16;
 
     // The upper half of the word KIND.
-    private static final int FLAGS_SHIFT = 32;
-    private static final long FLAGS = 0xffffL << FLAGS_SHIFT;
-    private static final int TYPE_SHIFT = 48;
-    private static final int TIME_IN_FORCE_SHIFT = 56;
+    private static final int FLAGS = 0xffff;
+    private static final int TYPE_SHIFT = 16;
+    private static final int TIME_IN_FORCE_SHIFT = 24;
 
     private static final BookSide[] SIDES = BookSide.values();
     private static final Prevention[] PREVENTIONS = Prevention.values();
@@ -107,12 +107,12 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
             final long ticks,
             final long lots) {
         final int order = allocate();
-        final long state = (long) sideOrdinal << SIDE_SHIFT | (long) instrument.slot << INSTRUMENT_SHIFT;
+        final int state = sideOrdinal | (kind.mayRest() ? MAY_REST : 0) | instrument.slot << INSTRUMENT_SHIFT;
         set(order, LEAVES, lots);
         set(order, PRICE, ticks);
-        set(order, STATE, kind.mayRest() ? state | MAY_REST : state);
+        set(order, STATE, halves(IndexedOrders.NONE, state));
         set(order, REFERENCES, halves(account, RecordTable.NONE));
-        set(order, KIND, (long) kind.typeCode() << TYPE_SHIFT | (long) kind.timeInForceCode() << TIME_IN_FORCE_SHIFT);
+        setHigh(order, KIND, kind.typeCode() << TYPE_SHIFT | kind.timeInForceCode() << TIME_IN_FORCE_SHIFT);
         return order;
     }
 
@@ -173,7 +173,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
                 clientIdTail(order));
     }
 
-    /** The key of the order in the {@link ClientOrderIndex}. */
+    /** The key of the order in the index by client order id; see {@link ClientOrderId#hash}. */
     int clientHash(final int order) {
         return getHigh(order, INDEXES);
     }
@@ -198,12 +198,12 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     }
 
     public Instrument instrument(final int order) {
-        return instruments.inSlot((int) (get(order, STATE) >>> INSTRUMENT_SHIFT));
+        return instruments.inSlot(getHigh(order, STATE) >>> INSTRUMENT_SHIFT);
     }
 
     @Override
     public int sideOrdinal(final int order) {
-        return (int) (get(order, STATE) >>> SIDE_SHIFT) & 1;
+        return getHigh(order, STATE) & SIDE;
     }
 
     public BookSide side(final int order) {
@@ -254,7 +254,11 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     /** The total quantity, which is what is open and what has been filled. */
     public long quantityLots(final int order) {
-        return leaves(order) + extras.filledLots(order);
+        return leaves(order) + filledLots(order);
+    }
+
+    public long filledLots(final int order) {
+        return hasExtras(order) ? extras.filledLots(order) : 0;
     }
 
     /** The total quantity in the protocol's units. */
@@ -263,7 +267,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     }
 
     public OrderStatus openStatus(final int order) {
-        return extras.filledLots(order) == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+        return filledLots(order) == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
     }
 
     /** Changes the price and open quantity of an order that is not resting. An iceberg is refilled. */
@@ -304,7 +308,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
         return get(order, HOLD);
     }
 
-    /** Sets the hold of an order that has not been accepted yet. Afterwards, only {@link OrderFunds} may change it. */
+    /** Sets the hold of an order that is not charged to a spending limit; see {@link OrderFunds#changeHold}. */
     public void hold(final int order, final long amount) {
         set(order, HOLD, amount);
     }
@@ -335,11 +339,11 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     }
 
     public int typeCode(final int order) {
-        return (int) (get(order, KIND) >>> TYPE_SHIFT) & 0xff;
+        return getHigh(order, KIND) >>> TYPE_SHIFT & 0xff;
     }
 
     public int timeInForceCode(final int order) {
-        return (int) (get(order, KIND) >>> TIME_IN_FORCE_SHIFT);
+        return getHigh(order, KIND) >>> TIME_IN_FORCE_SHIFT;
     }
 
     public OrderType type(final int order) {
@@ -374,7 +378,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     /** The order's bits of {@link OrderFlag}. */
     public int flags(final int order) {
-        return (int) ((get(order, KIND) & FLAGS) >>> FLAGS_SHIFT);
+        return getHigh(order, KIND) & FLAGS;
     }
 
     /** Whether the order has any of the given bits of {@link OrderFlag}. */
@@ -393,11 +397,11 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     public void addFlags(final int order, final int flags) {
         markSpecial(order);
-        set(order, KIND, get(order, KIND) | (long) flags << FLAGS_SHIFT & FLAGS);
+        setHigh(order, KIND, getHigh(order, KIND) | flags & FLAGS);
     }
 
     public void removeFlags(final int order, final int flags) {
-        set(order, KIND, get(order, KIND) & ~((long) flags << FLAGS_SHIFT & FLAGS));
+        setHigh(order, KIND, getHigh(order, KIND) & ~(flags & FLAGS));
     }
 
     /** Whether the order may have a flag or a term beyond a plain order's. If not, none of them needs to be read. */
@@ -415,11 +419,11 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     }
 
     public int preventionOrdinal(final int order) {
-        return (int) ((get(order, STATE) & PREVENTION) >>> PREVENTION_SHIFT);
+        return (getHigh(order, STATE) & PREVENTION) >>> PREVENTION_SHIFT;
     }
 
     public void prevention(final int order, final Prevention prevention) {
-        set(order, STATE, get(order, STATE) & ~PREVENTION | (long) prevention.ordinal() << PREVENTION_SHIFT);
+        setHigh(order, STATE, getHigh(order, STATE) & ~PREVENTION | prevention.ordinal() << PREVENTION_SHIFT);
     }
 
     @Override
@@ -434,7 +438,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     /** Whether a record of a scan, which may be free, holds an open order. */
     public boolean holdsOpenOrder(final int record) {
-        return (getUnchecked(record, STATE) & OPEN) != 0;
+        return (getUnchecked(record, STATE) >>> Integer.SIZE & OPEN) != 0;
     }
 
     void markOpen(final int order) {
@@ -442,7 +446,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     }
 
     void markClosed(final int order) {
-        set(order, STATE, get(order, STATE) & ~OPEN);
+        setHigh(order, STATE, getHigh(order, STATE) & ~OPEN);
     }
 
     public boolean isResting(final int order) {
@@ -466,7 +470,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     @Override
     public void previous(final int order, final int ahead) {
-        setUnchecked(order, QUEUE, withLow(getUnchecked(order, QUEUE), ahead));
+        setLowUnchecked(order, QUEUE, ahead);
     }
 
     @Override
@@ -476,7 +480,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     @Override
     public void next(final int order, final int behind) {
-        setUnchecked(order, QUEUE, withHigh(getUnchecked(order, QUEUE), behind));
+        setHighUnchecked(order, QUEUE, behind);
     }
 
     /** Whether the order has any side record. */
@@ -492,11 +496,24 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
         setHigh(order, REFERENCES, record);
     }
 
-    private boolean is(final int order, final long bit) {
-        return (get(order, STATE) & bit) != 0;
+    /** Prefetches both lines of a record, which may be free or NO_ORDER. */
+    public long touch(final int record) {
+        return getUnchecked(record, LEAVES) + getUnchecked(record, CLIENT_ID);
     }
 
-    private void mark(final int order, final long bit) {
-        set(order, STATE, get(order, STATE) | bit);
+    /** Prefetches what removing the order in a record would change. Call {@link #touch} first. */
+    public long touchNeighbours(final int record, final HashIndex byClientId) {
+        final long queue = getUnchecked(record, QUEUE);
+        return getUnchecked((int) queue, QUEUE)
+                + getUnchecked((int) (queue >>> Integer.SIZE), QUEUE)
+                + byClientId.touch(getUnchecked(record, INDEXES) >> Integer.SIZE);
+    }
+
+    private boolean is(final int order, final int bit) {
+        return (getHigh(order, STATE) & bit) != 0;
+    }
+
+    private void mark(final int order, final int bit) {
+        setHigh(order, STATE, getHigh(order, STATE) | bit);
     }
 }

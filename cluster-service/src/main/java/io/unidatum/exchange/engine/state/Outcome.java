@@ -6,6 +6,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** The result of a command. It has a fixed size, so that it can be stored for retries. */
 public final class Outcome {
+    private static final int NOT_REJECTED = RejectReason.NONE.value();
+    private static final short NO_STATUS = OrderStatus.NULL_VAL.value();
+    private static final short NO_CANCEL_REASON = CancelReason.NULL_VAL.value();
+
     /** Set only by TestOrder, whose outcome is not stored. */
     public final TestedTerms tested = new TestedTerms();
 
@@ -26,9 +30,9 @@ public final class Outcome {
 
     /** Clears the result of the previous command. */
     public void reset(final long now) {
-        rejectReason = RejectReason.NONE.value();
-        orderStatus = OrderStatus.NULL_VAL.value();
-        cancelReason = CancelReason.NULL_VAL.value();
+        rejectReason = NOT_REJECTED;
+        orderStatus = NO_STATUS;
+        cancelReason = NO_CANCEL_REASON;
         orderId = 0;
         filledQuantity = 0;
         leavesQuantity = 0;
@@ -45,14 +49,23 @@ public final class Outcome {
     }
 
     /** Copies the state of an open or filled order. */
-    public void order(final OrderRecords orders, final int order, final OrderStatus status) {
-        final Instrument instrument = orders.instrument(order);
+    public void order(
+            final OrderRecords orders, final int order, final Instrument instrument, final OrderStatus status) {
         orderStatus = status.value();
         orderId = orders.id(order);
         leavesQuantity = instrument.quantity(orders.leaves(order));
-        filledQuantity = instrument.quantity(orders.extras.filledLots(order));
-        filledNotional = orders.extras.filledNotional(order);
-        fee = orders.extras.netFee(order);
+        if (orders.hasExtras(order)) {
+            fills(orders.extras, order, instrument);
+        } else {
+            filledQuantity = 0;
+            filledNotional = 0;
+            fee = 0;
+        }
+    }
+
+    /** Copies the state of an order that stays open. */
+    public void openOrder(final OrderRecords orders, final int order, final Instrument instrument) {
+        order(orders, order, instrument, orders.openStatus(order));
     }
 
     /** Sets the fields of a {@link io.unidatum.exchange.protocol.QuoteSummary}. */
@@ -70,9 +83,16 @@ public final class Outcome {
     }
 
     /** Copies the state of an order whose remaining quantity has just been cancelled. */
-    public void cancelledOrder(final OrderRecords orders, final int order, final CancelReason reason) {
-        order(orders, order, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
+    public void cancelledOrder(
+            final OrderRecords orders, final int order, final Instrument instrument, final CancelReason reason) {
+        order(orders, order, instrument, reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED);
         leavesQuantity = 0;
         cancelReason = reason.value();
+    }
+
+    private void fills(final OrderExtras extras, final int order, final Instrument instrument) {
+        filledQuantity = instrument.quantity(extras.filledLots(order));
+        filledNotional = extras.filledNotional(order);
+        fee = extras.netFee(order);
     }
 }

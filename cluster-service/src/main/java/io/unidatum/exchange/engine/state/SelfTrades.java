@@ -3,10 +3,20 @@ package io.unidatum.exchange.engine.state;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
+import java.util.Arrays;
 
 /** Converts self-trade prevention modes between the order book's enum and the protocol's. */
 public final class SelfTrades {
+    /** The protocol's code for each of the order book's modes, by its ordinal. */
+    private static final int[] CODES = Arrays.stream(Prevention.values())
+            .mapToInt(mode -> protocol(mode).value())
+            .toArray();
+
     private SelfTrades() {}
+
+    public static int code(final int preventionOrdinal) {
+        return CODES[preventionOrdinal];
+    }
 
     public static SelfTradePrevention protocol(final Prevention prevention) {
         return switch (prevention) {

@@ -271,7 +271,7 @@ public final class SpecialTerms extends RecordTable {
                 return;
             }
             orders.markSpecial(order);
-            extras.termsRecord(order, allocateCleared());
+            extras.termsRecord(order, allocateCleared(WORDS));
         }
         set(extras.termsRecord(order), word, value);
     }

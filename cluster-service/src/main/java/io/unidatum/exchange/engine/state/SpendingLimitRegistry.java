@@ -38,6 +38,7 @@ public final class SpendingLimitRegistry {
     private final KeySpendingLimit empty = new KeySpendingLimit(this, 1, 0, NO_ACCOUNT, null);
 
     private int size;
+    private boolean isAnyTouched;
 
     SpendingLimitRegistry(
             final SnapshotBarrier barrier,
@@ -130,12 +131,13 @@ public final class SpendingLimitRegistry {
         if (!limit.isTouched) {
             limit.isTouched = true;
             touched.add(limit);
+            isAnyTouched = true;
         }
     }
 
     /** Passes each changed limit to the listener. Called at the end of a command. */
     public void announce(final Listener listener) {
-        if (!touched.isEmpty()) {
+        if (isAnyTouched) {
             announceTouched(listener);
         }
     }
@@ -151,6 +153,7 @@ public final class SpendingLimitRegistry {
             }
         }
         touched.clear();
+        isAnyTouched = false;
     }
 
     /** Returns a new list of all limits, sorted by key and asset. */

@@ -6,6 +6,7 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.IndexedBook;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.engine.base.Sides;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -39,8 +40,8 @@ public final class TriggerBook {
     /** No order from the head of the queue to this one can join an auction. A search hint, which may be null. */
     private int lastExcluded;
 
-    /** The quantity that could come to rest, by the ordinal of its side. */
-    private final long[] lotsToRest = new long[BookSide.values().length];
+    private long buyLotsToRest;
+    private long sellLotsToRest;
 
     TriggerBook(final OrderRecords orders) {
         this.orders = orders;
@@ -86,8 +87,8 @@ public final class TriggerBook {
     }
 
     /** The maximum number of lots that these orders could add to one side of the order book. */
-    long lotsToRest(final BookSide side) {
-        return lotsToRest[side.ordinal()];
+    long lotsToRest(final int sideOrdinal) {
+        return Sides.choose(sideOrdinal, buyLotsToRest, sellLotsToRest);
     }
 
     /** Adds an order that waits for its trigger. */
@@ -315,7 +316,8 @@ public final class TriggerBook {
 
     private void count(final int order, final long lots) {
         if (orders.mayRest(order)) {
-            lotsToRest[orders.sideOrdinal(order)] += lots;
+            buyLotsToRest += orders.isBuy(order) ? lots : 0;
+            sellLotsToRest += orders.isBuy(order) ? 0 : lots;
         }
     }
 

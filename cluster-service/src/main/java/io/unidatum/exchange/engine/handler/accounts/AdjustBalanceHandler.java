@@ -46,14 +46,14 @@ public final class AdjustBalanceHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        if (amount < 0 && state.balances.available(account, asset) < -amount) {
+        if (amount < 0 && state.accounts.available(account, asset) < -amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         if (amount > 0 && Money.add(asset.supply, amount) == Money.OVERFLOW) {
             return RejectReason.BALANCE_OVERFLOW;
         }
         asset.supply += amount;
-        state.balances.addAvailable(account, asset, amount);
+        state.accounts.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.ADJUSTMENT, amount, Bytes32.ZERO, reasonText);
         return RejectReason.NONE;
     }

@@ -72,7 +72,7 @@ public final class DepositHandler implements CommandHandler {
             state.deposits.trim(state.capacity.limits().depositIds(), checkedSequence);
         }
         asset.supply += amount;
-        state.balances.addAvailable(account, asset, amount);
+        state.accounts.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.DEPOSIT, amount, Keys.read(id), FixedText.EMPTY);
         return RejectReason.NONE;
     }

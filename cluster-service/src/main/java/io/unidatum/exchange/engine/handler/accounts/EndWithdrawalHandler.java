@@ -67,15 +67,15 @@ public final class EndWithdrawalHandler implements CommandHandler {
      */
     private void complete(final Withdrawal withdrawal, final long networkFee, final int house) {
         final Asset asset = withdrawal.asset();
-        state.balances.takeHeld(withdrawal.account(), asset, withdrawal.hold());
-        state.balances.addAvailable(house, asset, withdrawal.fee() - networkFee);
+        state.accounts.takeHeld(withdrawal.account(), asset, withdrawal.hold());
+        state.accounts.addAvailable(house, asset, withdrawal.fee() - networkFee);
         asset.supply -= withdrawal.amount() + networkFee;
     }
 
     private void fail(final Withdrawal withdrawal, final long now) {
         final int account = withdrawal.account();
         final Asset asset = withdrawal.asset();
-        state.balances.hold(account, asset, -withdrawal.hold());
+        state.accounts.hold(account, asset, -withdrawal.hold());
         if (WithdrawalDays.dayOf(withdrawal.time()) == WithdrawalDays.dayOf(now)) {
             final WithdrawalDays days = state.withdrawals.days;
             days.set(state.accounts.id(account), asset.id, days.amount(account, asset, now) - withdrawal.amount(), now);

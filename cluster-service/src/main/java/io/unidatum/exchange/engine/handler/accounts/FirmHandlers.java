@@ -101,13 +101,13 @@ public final class FirmHandlers {
                 || state.accounts.isBlockedItself(to) && state.refusesTransfersToBlockedAccounts()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (state.balances.available(from, asset) < amount) {
+        if (state.accounts.available(from, asset) < amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         // Transferring an entire balance does not increase the number of balances, so it skips the capacity check.
         // Funds can therefore always be moved to the master, the only account that can withdraw them.
         final boolean isWhole =
-                state.balances.available(from, asset) == amount && state.balances.held(from, asset) == 0;
+                state.accounts.available(from, asset) == amount && state.accounts.held(from, asset) == 0;
         final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
         if (room != RejectReason.NONE) {
             return room;
@@ -120,8 +120,8 @@ public final class FirmHandlers {
         if (spendingLimit != null) {
             spendingLimit.spend(amount, command.now());
         }
-        state.balances.addAvailable(from, asset, -amount);
-        state.balances.addAvailable(to, asset, amount);
+        state.accounts.addAvailable(from, asset, -amount);
+        state.accounts.addAvailable(to, asset, amount);
         accountEvents.transferred(from, to, asset, amount);
         return RejectReason.NONE;
     }

@@ -86,7 +86,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
                 asset.id,
                 days.amount(account, asset, command.now()) + amount,
                 command.now());
-        state.balances.hold(account, asset, withdrawal.hold());
+        state.accounts.hold(account, asset, withdrawal.hold());
         outcome.orderId = withdrawal.id();
         events.requested(withdrawal);
         return RejectReason.NONE;
@@ -115,7 +115,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
             return room;
         }
         final long hold = Money.add(amount, rules.fee());
-        return hold == Money.OVERFLOW || state.balances.available(account, asset) < hold
+        return hold == Money.OVERFLOW || state.accounts.available(account, asset) < hold
                 ? RejectReason.INSUFFICIENT_BALANCE
                 : RejectReason.NONE;
     }

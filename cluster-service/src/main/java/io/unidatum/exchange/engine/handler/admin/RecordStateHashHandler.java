@@ -35,6 +35,12 @@ public final class RecordStateHashHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
+        record();
+        return RejectReason.NONE;
+    }
+
+    /** Writes the event with the hash. */
+    public void record() {
         if (state.hashesSummaryOfLargeState() && itemCount() > EngineLimits.MAX_HASHED_ITEMS) {
             final SnapshotOutput output = new SnapshotOutput(DISCARD, snapshotWriter.version());
             snapshotWriter.writeSummary(output);
@@ -44,7 +50,6 @@ public final class RecordStateHashHandler implements CommandHandler {
             events.stateHashRecorded(
                     snapshotWriter.write((buffer, offset, length) -> progress.step()), StateHashes.WHOLE_STATE);
         }
-        return RejectReason.NONE;
     }
 
     private long itemCount() {

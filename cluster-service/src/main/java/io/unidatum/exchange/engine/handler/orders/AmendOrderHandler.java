@@ -3,7 +3,6 @@ package io.unidatum.exchange.engine.handler.orders;
 import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
@@ -17,7 +16,6 @@ import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
@@ -41,7 +39,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  */
 public final class AmendOrderHandler implements CommandHandler {
     private final AmendOrderDecoder decoder = new AmendOrderDecoder();
-    private final ClientOrderId clientOrderId = new ClientOrderId();
+
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OrderExtras extras;
@@ -49,7 +47,6 @@ public final class AmendOrderHandler implements CommandHandler {
     private final ListTerms lists;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final CurrentRates rates;
     private final RiskRules riskRules;
     private final OrderEvents events;
@@ -62,6 +59,21 @@ public final class AmendOrderHandler implements CommandHandler {
     private long newQuantity;
     private long newStopPrice;
 
+    /** What {@link #resolve} has found out about the order and its amendment. */
+    private Instrument instrument;
+
+    private long oldLots;
+    private long oldStopTicks;
+    private long newLots;
+    private long newStopTicks;
+    /** OVERFLOW if it is derived from a stop price and out of range. */
+    private long newTicks;
+
+    private int otherLeg;
+    private boolean isTied;
+    private boolean isWaiting;
+    private boolean isReductionInPlace;
+
     public AmendOrderHandler(final ExchangeState state, final OrderEvents events, final OrderExecution execution) {
         this.state = state;
         this.orders = state.orders;
@@ -70,7 +82,6 @@ public final class AmendOrderHandler implements CommandHandler {
         this.lists = state.lists;
         this.funds = state.funds;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
         this.events = events;
@@ -92,20 +103,18 @@ public final class AmendOrderHandler implements CommandHandler {
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        final int idOffset = decoder.offset() + AmendOrderDecoder.clientOrderIdEncodingOffset();
-        final int order = decoder.orderId() != 0
-                ? state.openOrders.get(account, decoder.orderId())
-                : state.openOrders.get(
-                        account,
-                        clientOrderId.read(command.bytes(), idOffset).hashFor(state.hashing, command.account()));
-        if (order == NO_ORDER
-                || awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
+        final int order = state.openOrders.named(account, command.order());
+        if (order == NO_ORDER) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (lists.isTied(order) && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {
+        resolve(order);
+        if (awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
+            return RejectReason.UNKNOWN_ORDER;
+        }
+        if (isTied && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {
             return RejectReason.UNSUPPORTED;
         }
-        if (state.retention.isOrderEntrySuspended() && !isReductionInPlace(order)) {
+        if (state.retention.isOrderEntrySuspended() && !isReductionInPlace) {
             return RejectReason.ORDER_ENTRY_SUSPENDED;
         }
         RejectReason reason = checkValues(order);
@@ -118,9 +127,37 @@ public final class AmendOrderHandler implements CommandHandler {
         return reason == RejectReason.NONE ? amend(order, command, outcome) : reason;
     }
 
+    /** Derives the new values in ticks and lots. They mean nothing unless {@link #checkValues} passes. */
+    private void resolve(final int order) {
+        final boolean isSpecial = orders.isSpecial(order);
+        instrument = orders.instrument(order);
+        oldLots = orders.quantityLots(order);
+        oldStopTicks = isSpecial ? terms.stopTicks(order) : 0;
+        otherLeg = isSpecial ? terms.linked(order) : NO_ORDER;
+        isTied = isSpecial && lists.isTied(order);
+        isWaiting = isSpecial && terms.waitingPlace(order) != null;
+
+        newLots = newQuantity == 0 ? oldLots : instrument.lots(newQuantity);
+        newStopTicks = newStopPrice == 0 ? oldStopTicks : instrument.ticks(newStopPrice);
+        // A market order's price is derived from its trigger.
+        final boolean movesProtectionPrice = newStopTicks != oldStopTicks && orders.isMarket(order);
+        if (newPrice != 0) {
+            newTicks = instrument.ticks(newPrice);
+        } else if (movesProtectionPrice) {
+            newTicks = ProtectionPrice.ticks(instrument, orders.side(order), newStopTicks);
+        } else {
+            newTicks = orders.price(order);
+        }
+        isReductionInPlace = orders.isResting(order)
+                && newTicks == orders.price(order)
+                && !movesProtectionPrice
+                && newLots < oldLots;
+    }
+
     /** Whether an order has been triggered, and waits for its turn or for the end of an auction. */
     private boolean awaitsExecution(final int order) {
-        return terms.waitingPlace(order) == OrderPlace.TRIGGERED || orders.isResting(order) && !orders.mayRest(order);
+        return isWaiting && terms.waitingPlace(order) == OrderPlace.TRIGGERED
+                || orders.isResting(order) && !orders.mayRest(order);
     }
 
     private boolean isMove(final int order) {
@@ -130,7 +167,7 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkValues(final int order) {
-        final Instrument instrument = orders.instrument(order);
+
         if (newPrice != 0) {
             final RejectReason reason =
                     orders.isMarket(order) ? RejectReason.INVALID_PRICE : OrderRules.checkPrice(instrument, newPrice);
@@ -143,16 +180,19 @@ public final class AmendOrderHandler implements CommandHandler {
             if (reason != RejectReason.NONE) {
                 return reason;
             }
-            if (orders.display(order) != 0 && !OrderTermRules.isDisplayEnough(orders.display(order), newLots(order))) {
+            if (orders.display(order) != 0 && !OrderTermRules.isDisplayEnough(orders.display(order), newLots)) {
                 return RejectReason.INVALID_DISPLAY_QUANTITY;
             }
         }
 
-        final boolean mayHaveStopPrice = (terms.waitingPlace(order) != null || orders.isMarket(order))
+        if (newStopPrice == 0) {
+            return RejectReason.NONE;
+        }
+        final boolean mayHaveStopPrice = (isWaiting || orders.isMarket(order))
                 && OrderTypes.hasStopPrice(orders.type(order))
                 && newStopPrice > 0
                 && !wouldUndoTrigger(order);
-        return newStopPrice == 0 || mayHaveStopPrice && instrument.tick.divides(newStopPrice)
+        return mayHaveStopPrice && instrument.tick.divides(newStopPrice)
                 ? RejectReason.NONE
                 : RejectReason.INVALID_STOP_PRICE;
     }
@@ -163,34 +203,28 @@ public final class AmendOrderHandler implements CommandHandler {
      * price.
      */
     private boolean wouldUndoTrigger(final int order) {
-        final long lastPrice = orders.instrument(order).lastPrice;
+        final long lastPrice = instrument.lastPrice;
         return (orders.has(order, OrderFlag.SUSPENDED) || orders.isResting(order))
-                && newStopTicks(order) != terms.stopTicks(order)
+                && newStopTicks != oldStopTicks
                 && (orders.isBuy(order) ? newStopPrice > lastPrice : newStopPrice < lastPrice);
     }
 
     private RejectReason checkChange(final int order) {
-        final long newLots = newLots(order);
-        if (newLots <= orders.quantityLots(order) - orders.leaves(order)) {
+
+        if (newLots <= oldLots - orders.leaves(order)) {
             return RejectReason.QUANTITY_BELOW_FILLED;
         }
-        final boolean samePrices = (newPrice == 0 || newPrice == orders.protocolPrice(order))
-                && newStopTicks(order) == terms.stopTicks(order);
-        return newLots == orders.quantityLots(order) && samePrices ? RejectReason.NOTHING_TO_AMEND : RejectReason.NONE;
+        final boolean samePrices = (newPrice == 0 || newTicks == orders.price(order)) && newStopTicks == oldStopTicks;
+        return newLots == oldLots && samePrices ? RejectReason.NOTHING_TO_AMEND : RejectReason.NONE;
     }
 
     private RejectReason checkAccess(final int order, final long now) {
         if (accounts.isBlocked(orders.account(order))) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (orders.instrument(order).isRestricted) {
+        if (instrument.isRestricted) {
             final RejectReason reason = MarketAccess.checkAmend(
-                    orders,
-                    order,
-                    orders.has(order, OrderFlag.POST_ONLY),
-                    terms.waitingPlace(order) != null,
-                    isReductionInPlace(order),
-                    newTicks(order));
+                    orders, order, orders.has(order, OrderFlag.POST_ONLY), isWaiting, isReductionInPlace, newTicks);
             if (reason != RejectReason.NONE) {
                 return reason;
             }
@@ -198,103 +232,111 @@ public final class AmendOrderHandler implements CommandHandler {
         return accounts.isWithinRate(orders.account(order), now) ? RejectReason.NONE : RejectReason.RATE_LIMITED;
     }
 
-    private boolean isReductionInPlace(final int order) {
-        return orders.isResting(order)
-                && newTicks(order) == orders.price(order)
-                && (!orders.isMarket(order) || newStopTicks(order) == terms.stopTicks(order))
-                && newLots(order) < orders.quantityLots(order);
-    }
-
     private RejectReason amend(final int order, final Command command, final Outcome outcome) {
         final int account = orders.account(order);
         final long oldLeaves = orders.leaves(order);
-        final long leaves = newLots(order) - (orders.quantityLots(order) - oldLeaves);
-        final long ticks = newTicks(order);
+        final long leaves = newLots - (oldLots - oldLeaves);
+        final long ticks = newTicks;
         if (ticks == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
         if (state.enforcesMinimumSize()
                 && !orders.isMarket(order)
-                && !lists.isTied(order)
-                && orders.instrument(order).isTooSmall(ticks, newLots(order))) {
+                && !isTied
+                && instrument.isTooSmall(ticks, newLots)) {
             return RejectReason.ORDER_TOO_SMALL;
         }
-        if (newStopTicks(order) != terms.stopTicks(order)
+        if (newStopTicks != oldStopTicks
                 && !orders.has(order, OrderFlag.PENDING | OrderFlag.SUSPENDED)
                 && !orders.isResting(order)
-                && terms.wouldTriggerAt(order, newStopTicks(order))) {
+                && terms.wouldTriggerAt(order, newStopTicks)) {
             return RejectReason.WOULD_TRIGGER;
         }
-        final boolean inPlace = isReductionInPlace(order);
+
         if (orders.has(order, OrderFlag.POST_ONLY)
                 && orders.isResting(order)
-                && !inPlace
-                && MarketAccess.wouldTake(orders.instrument(order), orders.side(order), ticks)) {
+                && !isReductionInPlace
+                && MarketAccess.wouldTake(instrument, orders.side(order), ticks)) {
             return RejectReason.POST_ONLY_WOULD_TAKE;
         }
         final RejectReason reason = checkLimits(order, ticks, leaves);
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final int holder = terms.holder(order);
-        final long hold = lists.isTied(order) ? funds.tiedHoldAt(order, ticks) : rates.holdFor(order, ticks, leaves);
+        final int holder = otherLeg == NO_ORDER ? order : terms.holder(order);
+        final long hold = isTied ? funds.tiedHoldAt(order, ticks) : rates.holdFor(order, instrument, ticks, leaves);
         if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (hold - orders.hold(holder) > balances.available(account, orders.heldAsset(order))) {
+        final int balance = accounts.balance(account, instrument.heldSlot(orders.sideOrdinal(order)));
+        if (hold - orders.hold(holder) > accounts.availableAt(balance)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         if (leaves > oldLeaves
                 && (orders.mayRest(order) || orders.isResting(order))
-                && !orders.instrument(order).hasRoomFor(order, leaves - oldLeaves)) {
+                && !instrument.hasRoomFor(order, leaves - oldLeaves)) {
             return RejectReason.QUANTITY_TOO_LARGE;
         }
 
-        // Unless the order is only reduced, charge all of it to the amending key. Otherwise a key could bypass its
-        // limit by amending orders placed with other keys.
-        final boolean keepsLimit = inPlace || isExempt(order, command);
-        final KeySpendingLimit spendingLimit = keepsLimit
-                ? funds.spendingLimit(order)
-                : state.spendingLimits.of(account, command.actor(), orders.heldAsset(order));
-        // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
-        // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
-        final boolean isUnbounded = spendingLimit != null
-                && spendingLimit != funds.spendingLimit(order)
-                && lists.openEntry(order) != NO_ORDER;
-        if (isUnbounded
-                || !KeySpendingLimit.covers(
-                        spendingLimit,
-                        spendingLimit == funds.spendingLimit(order) ? hold - orders.hold(holder) : hold,
-                        command.now())) {
+        final boolean mayBeCharged = accounts.hasSpendingLimits(account);
+        final KeySpendingLimit spendingLimit = mayBeCharged ? spendingLimit(order, command) : null;
+        if (spendingLimit != null && !covers(spendingLimit, order, hold, command.now())) {
             return RejectReason.SPENDING_LIMIT;
         }
-        balances.hold(account, orders.heldAsset(order), hold - orders.hold(holder));
+
+        accounts.holdAt(balance, hold - orders.hold(holder));
         accounts.countOrder(account, command.now());
         funds.changeHold(holder, hold);
-        funds.chargeTo(order, spendingLimit);
-        if (terms.linked(order) != NO_ORDER) {
-            funds.chargeTo(terms.linked(order), spendingLimit);
+        if (mayBeCharged) {
+            chargeTo(order, spendingLimit);
         }
-        if (!inPlace
+        if (command.connectionId() != 0
+                && !isReductionInPlace
                 && state.movesOrdersToLatestConnection()
                 && state.connections.get(account, command.connectionId()) != null) {
             takeOver(order, command.connectionId());
-            if (terms.linked(order) != NO_ORDER) {
-                takeOver(terms.linked(order), command.connectionId());
+            if (otherLeg != NO_ORDER) {
+                takeOver(otherLeg, command.connectionId());
             }
         }
-        if (lists.contains(order) && leaves > oldLeaves) {
+        if (orders.isSpecial(order) && lists.contains(order) && leaves > oldLeaves) {
             lists.exemptKey(order, 0);
         }
-        rates.beforeResize(order, leaves);
-        if (terms.waitingPlace(order) != null) {
+        rates.beforeResize(order, instrument, leaves);
+        if (isWaiting) {
             change(order, ticks, leaves, outcome);
-        } else if (inPlace) {
+        } else if (isReductionInPlace) {
             reduce(order, leaves, outcome);
         } else {
             replace(order, ticks, leaves, outcome);
         }
         return RejectReason.NONE;
+    }
+
+    /**
+     * Unless the order is only reduced, all of it is charged to the amending key. Otherwise a key could bypass its
+     * limit by amending orders placed with other keys.
+     */
+    private KeySpendingLimit spendingLimit(final int order, final Command command) {
+        return isReductionInPlace || isExempt(order, command)
+                ? funds.spendingLimit(order)
+                : state.spendingLimits.of(orders.account(order), command.actor(), orders.heldAsset(order));
+    }
+
+    private boolean covers(final KeySpendingLimit limit, final int order, final long hold, final long now) {
+        if (limit == funds.spendingLimit(order)) {
+            return KeySpendingLimit.covers(limit, hold - orders.hold(terms.holder(order)), now);
+        }
+        // Do not move an exit to another key's spending limit while its entry is open. The exit's hold can still grow
+        // as the entry fills, and that growth cannot be rejected if it exceeds the limit.
+        return lists.openEntry(order) == NO_ORDER && KeySpendingLimit.covers(limit, hold, now);
+    }
+
+    private void chargeTo(final int order, final KeySpendingLimit limit) {
+        funds.chargeTo(order, limit);
+        if (otherLeg != NO_ORDER) {
+            funds.chargeTo(otherLeg, limit);
+        }
     }
 
     /**
@@ -309,23 +351,19 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkLimits(final int order, final long ticks, final long leaves) {
-        if (!lists.isTied(order)) {
+        if (!isTied) {
             return leaves > orders.leaves(order) || ticks > orders.price(order)
-                    ? riskRules.checkAmended(order, ticks, newLots(order), leaves)
+                    ? riskRules.checkAmended(order, ticks, newLots, leaves)
                     : RejectReason.NONE;
         }
-        final RejectReason reason = listRules.checkMove(order, ticks, newStopTicks(order));
+        final RejectReason reason = listRules.checkMove(order, ticks, newStopTicks);
         if (reason != RejectReason.NONE || ticks <= orders.price(order)) {
             return reason;
         }
         // Check an exit order at the quantity that it would reach if its entry order filled completely.
         final int entry = orders.has(order, OrderFlag.PENDING) ? NO_ORDER : lists.openEntry(order);
-        final long lots = orders.quantityLots(order) + (entry == NO_ORDER ? 0 : orders.leaves(entry));
-        return riskRules.checkOrder(
-                orders.account(order),
-                orders.instrument(order),
-                lots,
-                orders.instrument(order).notional(ticks, lots));
+        final long lots = oldLots + (entry == NO_ORDER ? 0 : orders.leaves(entry));
+        return riskRules.checkOrder(orders.account(order), instrument, lots, instrument.notional(ticks, lots));
     }
 
     /**
@@ -336,28 +374,30 @@ public final class AmendOrderHandler implements CommandHandler {
         return lists.contains(order)
                 && lists.exemptKey(order) != 0
                 && lists.exemptKey(order) == command.actor()
-                && newLots(order) <= orders.quantityLots(order);
+                && newLots <= oldLots;
     }
 
     private void reduce(final int order, final long leaves, final Outcome outcome) {
         final long oldLeaves = orders.leaves(order);
         final long oldVisible = orders.visible(order);
-        orders.instrument(order).book.reduce(order, leaves);
+        instrument.book.reduce(order, leaves);
         state.openQuantities.recount(order);
         events.amended(order, orders.price(order), oldLeaves, oldVisible, true);
-        outcome.order(orders, order, orders.openStatus(order));
+        outcome.openOrder(orders, order, instrument);
     }
 
     private void replace(final int order, final long ticks, final long leaves, final Outcome outcome) {
         final long oldTicks = orders.price(order);
         final long oldLeaves = orders.leaves(order);
         final long oldVisible = orders.visible(order);
-        orders.instrument(order).book.remove(order);
+        instrument.book.remove(order);
         orders.reopen(order, ticks, leaves);
-        final boolean movesStop = newStopTicks(order) != terms.stopTicks(order);
-        terms.stopTicks(order, newStopTicks(order));
+        final boolean movesStop = newStopTicks != oldStopTicks;
+        if (movesStop) {
+            terms.stopTicks(order, newStopTicks);
+        }
         events.amended(order, oldTicks, oldLeaves, oldVisible, false, movesStop);
-        execution.execute(order, outcome);
+        execution.execute(order, instrument, outcome);
     }
 
     /**
@@ -367,11 +407,11 @@ public final class AmendOrderHandler implements CommandHandler {
     private void change(final int order, final long ticks, final long leaves, final Outcome outcome) {
         final long oldTicks = orders.price(order);
         final long oldLeaves = orders.leaves(order);
-        final TriggerBook triggers = orders.instrument(order).triggers;
-        final long stopTicks = newStopTicks(order);
+        final TriggerBook triggers = instrument.triggers;
+        final long stopTicks = newStopTicks;
         final boolean isOnStandby = terms.waitingPlace(order) == OrderPlace.STANDBY;
         final boolean awaitsTrigger = terms.waitingPlace(order) == OrderPlace.WAITING
-                || stopTicks != terms.stopTicks(order) && !orders.has(order, OrderFlag.PENDING | OrderFlag.SUSPENDED);
+                || stopTicks != oldStopTicks && !orders.has(order, OrderFlag.PENDING | OrderFlag.SUSPENDED);
         if (awaitsTrigger || isOnStandby) {
             triggers.remove(order);
         } else {
@@ -384,35 +424,11 @@ public final class AmendOrderHandler implements CommandHandler {
             execution.cascade().electIfReached(order);
         } else if (isOnStandby) {
             triggers.addStandby(order);
-            execution.cascade().resume(orders.instrument(order));
+            execution.cascade().resume(instrument);
         }
         state.openQuantities.recount(order);
         // Journal readers interpret a loss of priority as the activation of a pending order.
         events.amended(order, oldTicks, oldLeaves, oldLeaves, orders.has(order, OrderFlag.PENDING));
-        outcome.order(orders, order, orders.openStatus(order));
-    }
-
-    /** Returns the new price in ticks, or OVERFLOW. A market order's price is derived from its trigger. */
-    private long newTicks(final int order) {
-        if (newPrice != 0) {
-            return orders.instrument(order).ticks(newPrice);
-        }
-        final long stopTicks = newStopTicks(order);
-        return orders.isMarket(order) && stopTicks != terms.stopTicks(order)
-                ? ProtectionPrice.ticks(orders.instrument(order), orders.side(order), stopTicks)
-                : orders.price(order);
-    }
-
-    private long newLots(final int order) {
-        return newQuantity == 0
-                ? orders.quantityLots(order)
-                : orders.instrument(order).lots(newQuantity);
-    }
-
-    private long newStopTicks(final int order) {
-
-        return newStopPrice == 0
-                ? terms.stopTicks(order)
-                : orders.instrument(order).ticks(newStopPrice);
+        outcome.openOrder(orders, order, instrument);
     }
 }

@@ -3,23 +3,19 @@ package io.unidatum.exchange.engine.handler.orders;
 import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
-import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Handles CancelOrder, which is accepted regardless of the status of the account or the instrument. */
 public final class CancelOrderHandler implements CommandHandler {
 
-    private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OrderExecution execution;
@@ -37,16 +33,9 @@ public final class CancelOrderHandler implements CommandHandler {
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        final int idOffset = command.blockOffset() + CancelOrderDecoder.clientOrderIdEncodingOffset();
-        final long orderId = LittleEndian.getLong(
-                command.bytes(), command.blockOffset() + CancelOrderDecoder.orderIdEncodingOffset());
-        final int order = orderId != 0
-                ? state.openOrders.get(account, orderId)
-                : state.openOrders.get(
-                        account,
-                        clientOrderId.read(command.bytes(), idOffset).hashFor(state.hashing, command.account()));
+        final int order = state.openOrders.named(account, command.order());
         // A client order id may have been reused since a late cancel was sent, whereas an order id never is.
-        if (order == NO_ORDER || orderId == 0 && orders.acceptedTime(order) > command.sparesAfter()) {
+        if (order == NO_ORDER || command.order().orderId() == 0 && orders.acceptedTime(order) > command.sparesAfter()) {
             return RejectReason.UNKNOWN_ORDER;
         }
         execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);

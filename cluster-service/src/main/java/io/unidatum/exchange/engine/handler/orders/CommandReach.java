@@ -3,7 +3,6 @@ package io.unidatum.exchange.engine.handler.orders;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.matching.OverdueRemoval;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -25,10 +24,10 @@ import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 public final class CommandReach {
     private final NewOrderDecoder newOrder = new NewOrderDecoder();
     private final AmendOrderDecoder amend = new AmendOrderDecoder();
-    private final ReplaceOrderDecoder replace = new ReplaceOrderDecoder();
+
     private final NewOcoDecoder oco = new NewOcoDecoder();
     private final MassQuoteDecoder quote = new MassQuoteDecoder();
-    private final ClientOrderId clientOrderId = new ClientOrderId();
+
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OverdueRemoval removal;
@@ -58,14 +57,13 @@ public final class CommandReach {
     }
 
     private void clearForReplacement(final Command command, final int account) {
-        replace.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        survivor(command, account, replace.orderId(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
+        survivor(command, account);
         clearForGroup(command, account);
     }
 
     private void clearForAmendment(final Command command, final int account) {
         amend.wrap(command.buffer(), command.blockOffset(), command.blockLength(), 0);
-        final int order = survivor(command, account, amend.orderId(), AmendOrderDecoder.clientOrderIdEncodingOffset());
+        final int order = survivor(command, account);
         if (order != NO_ORDER) {
             clearUpTo(
                     account, orders.instrument(order).id, orders.isBuy(order) ? Side.BUY : Side.SELL, amend.newPrice());
@@ -87,15 +85,9 @@ public final class CommandReach {
         }
     }
 
-    /** Returns the order that a command names, or null if it is unknown or was overdue. */
-    private int survivor(final Command command, final int account, final long id, final int clientIdAt) {
-        final int order = id != 0
-                ? state.openOrders.get(account, id)
-                : state.openOrders.get(
-                        account,
-                        clientOrderId
-                                .read(command.bytes(), command.blockOffset() + clientIdAt)
-                                .hashFor(state.hashing, command.account()));
+    /** Returns the order that a command names, or NO_ORDER if it is unknown or was overdue. */
+    private int survivor(final Command command, final int account) {
+        final int order = state.openOrders.named(account, command.order());
         return order == NO_ORDER || removal.remove(order) ? NO_ORDER : order;
     }
 

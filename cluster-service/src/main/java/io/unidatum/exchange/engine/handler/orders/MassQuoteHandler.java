@@ -246,11 +246,11 @@ public final class MassQuoteHandler implements CommandHandler {
             if (lots > orders.leaves(order)) {
                 final long oldLots = orders.leaves(order);
                 orders.instrument(order).book.remove(order);
-                rates.beforeResize(order, lots);
+                rates.beforeResize(order, orders.instrument(order), lots);
                 orders.reopen(order, orders.price(order), lots);
                 rehold(order);
                 events.amended(order, orders.price(order), oldLots, oldLots, false);
-                execution.execute(order, ignoredOutcome);
+                execution.execute(order, orders.instrument(order), ignoredOutcome);
             }
         }
     }
@@ -268,8 +268,8 @@ public final class MassQuoteHandler implements CommandHandler {
                 orders.makeSpecial(order, flags, prevention);
                 orders.hold(order, funds.holdFor(order, orders.price(order), orders.leaves(order)));
                 acceptance.number(order, command, NO_CLIENT_ORDER_ID);
-                acceptance.announce(order);
-                execution.execute(order, ignoredOutcome);
+                acceptance.announce(order, position.instrument);
+                execution.execute(order, orders.instrument(order), ignoredOutcome);
             }
         }
     }

@@ -17,7 +17,6 @@ import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderFunds;
@@ -44,7 +43,6 @@ public final class NewOcoHandler implements CommandHandler {
     private final SpecialTerms terms;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final RiskRules riskRules;
     private final OrderFactory factory;
     private final OrderAcceptance acceptance;
@@ -61,7 +59,6 @@ public final class NewOcoHandler implements CommandHandler {
         this.terms = state.terms;
         this.funds = state.funds;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.riskRules = new RiskRules(state);
         this.factory = factory;
         this.acceptance = acceptance;
@@ -213,7 +210,7 @@ public final class NewOcoHandler implements CommandHandler {
         }
         orders.hold(limitLeg, Math.max(limitNeed, stopNeed));
         orders.hold(stopLeg, 0);
-        if (balances.available(orders.account(limitLeg), orders.heldAsset(limitLeg)) < orders.hold(limitLeg)) {
+        if (accounts.available(orders.account(limitLeg), orders.heldAsset(limitLeg)) < orders.hold(limitLeg)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         final long lots = orders.mayRest(stopLeg)
@@ -228,8 +225,8 @@ public final class NewOcoHandler implements CommandHandler {
         terms.link(limitLeg, stopLeg);
         acceptance.number(limitLeg, command, limitId);
         acceptance.number(stopLeg, command, stopId);
-        acceptance.announce(limitLeg);
-        acceptance.announce(stopLeg);
+        acceptance.announce(limitLeg, orders.instrument(limitLeg));
+        acceptance.announce(stopLeg, orders.instrument(stopLeg));
         execution.beginPair(limitLeg, stopLeg, outcome);
     }
 }

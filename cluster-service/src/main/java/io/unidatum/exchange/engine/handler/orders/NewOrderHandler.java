@@ -8,17 +8,13 @@ import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.CancelReason;
-import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
@@ -32,7 +28,6 @@ public final class NewOrderHandler implements CommandHandler {
     private final OrderRecords orders;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
 
@@ -45,7 +40,6 @@ public final class NewOrderHandler implements CommandHandler {
         this.orders = state.orders;
         this.funds = state.funds;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.draft = new OrderDraft(state, factory);
         this.acceptance = acceptance;
         this.execution = execution;
@@ -53,19 +47,14 @@ public final class NewOrderHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        draft.decoder.wrap(
-                command.buffer(),
-                command.blockOffset(),
-                command.blockLength(),
-                command.version(NewOrderDecoder.BLOCK_LENGTH));
-        final int account = state.accounts.customer(command.account());
-        final Instrument instrument = state.instruments.get(Integer.toUnsignedLong(LittleEndian.getInt(
-                command.bytes(), command.blockOffset() + NewOrderDecoder.instrumentIdEncodingOffset())));
+        draft.read(command);
+        final int account = accounts.customer(command.account());
+        final Instrument instrument = state.instruments.get(draft.instrumentId());
         final RejectReason reason = checkForm(command, account, instrument);
         return reason == RejectReason.NONE ? place(command, account, instrument, NO_ORDER, outcome) : reason;
     }
 
-    /** Validates the draft's fields. The account and the instrument are null if they are unknown. */
+    /** Validates the draft's fields. An unknown account is NO_ACCOUNT, and an unknown instrument null. */
     RejectReason checkForm(final Command command, final int account, final Instrument instrument) {
         if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
@@ -82,7 +71,7 @@ public final class NewOrderHandler implements CommandHandler {
     /**
      * Makes the remaining checks, and places the order if it passes them.
      *
-     * @param replaced the order to cancel once all checks have passed; null for none.
+     * @param replaced the order to cancel once all checks have passed; NO_ORDER for none.
      */
     RejectReason place(
             final Command command,
@@ -95,11 +84,11 @@ public final class NewOrderHandler implements CommandHandler {
         }
 
         final int order = draft.create(account, instrument, command.now());
-        RejectReason reason = draft.check(order, command);
+        RejectReason reason = draft.check(order, instrument, command);
         if (reason == RejectReason.NONE) {
-            reason = checkCover(order);
+            reason = checkCover(order, account, instrument);
         }
-        if (reason == RejectReason.NONE) {
+        if (reason == RejectReason.NONE && accounts.hasSpendingLimits(account)) {
             reason = checkSpending(order, command);
         }
         if (reason != RejectReason.NONE || command.isTest()) {
@@ -112,25 +101,26 @@ public final class NewOrderHandler implements CommandHandler {
             execution.exits().catchUp(outcome);
         }
         accounts.countOrder(account, command.now());
-        acceptance.number(order, command, draft.clientOrderId);
-        acceptance.announce(order);
-        execution.begin(order, outcome);
+        acceptance.number(order, command, draft.clientOrderId());
+        acceptance.announce(order, instrument);
+        execution.begin(order, instrument, outcome);
         return RejectReason.NONE;
     }
 
-    private RejectReason checkCover(final int order) {
-        orders.hold(order, funds.firstHold(order));
-        if (orders.hold(order) == Money.OVERFLOW) {
+    private RejectReason checkCover(final int order, final int account, final Instrument instrument) {
+        final long hold = funds.firstHold(order, instrument);
+        orders.hold(order, hold);
+        if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final Asset asset = orders.heldAsset(order);
+        final int side = orders.sideOrdinal(order);
         final boolean replaces = draft.replaced.count() != 0;
-        if (balances.available(orders.account(order), asset)
-                < orders.hold(order) - (replaces ? draft.replaced.released(asset) : 0)) {
+        final long released = replaces ? draft.replaced.released(instrument.heldAsset(side)) : 0;
+        if (accounts.availableAt(accounts.balance(account, instrument.heldSlot(side))) < hold - released) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         final long moreLots = orders.leaves(order) - (replaces ? draft.replaced.lotsToRest(orders.side(order)) : 0);
-        return orders.mayRest(order) && !orders.instrument(order).hasRoomFor(order, moreLots)
+        return orders.mayRest(order) && !instrument.sideHasRoomFor(side, moreLots)
                 ? RejectReason.QUANTITY_TOO_LARGE
                 : RejectReason.NONE;
     }

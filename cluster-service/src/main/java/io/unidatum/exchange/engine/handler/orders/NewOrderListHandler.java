@@ -13,7 +13,6 @@ import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.rules.OrderListRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
@@ -23,7 +22,6 @@ import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.ListType;
-import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Arrays;
@@ -42,7 +40,6 @@ public final class NewOrderListHandler implements CommandHandler {
     private final ListTerms lists;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final OrderAcceptance acceptance;
     private final OrderExecution execution;
     private final OrderListRules listRules;
@@ -70,7 +67,6 @@ public final class NewOrderListHandler implements CommandHandler {
         this.lists = state.lists;
         this.funds = state.funds;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.acceptance = acceptance;
         this.execution = execution;
         this.listRules = new OrderListRules(state);
@@ -121,11 +117,11 @@ public final class NewOrderListHandler implements CommandHandler {
         }
         RejectReason reason = RejectReason.NONE;
         for (int i = 0; i < size && reason == RejectReason.NONE; i++) {
-            final NewOrderDecoder order = drafts[i].wrapGroupEntry(command, i);
-            if (order.instrumentId() != drafts[0].decoder.instrumentId()) {
+            drafts[i].readGroupEntry(command, i);
+            if (drafts[i].instrumentId() != drafts[0].instrumentId()) {
                 return RejectReason.UNSUPPORTED;
             }
-            final Instrument instrument = state.instruments.get(order.instrumentId());
+            final Instrument instrument = state.instruments.get(drafts[i].instrumentId());
             reason = instrument == null
                     ? RejectReason.UNKNOWN_INSTRUMENT
                     : drafts[i].checkForm(instrument, command.now(), i == 0 || type != ListType.BRACKET);
@@ -134,7 +130,7 @@ public final class NewOrderListHandler implements CommandHandler {
     }
 
     private void create(final int account, final long now) {
-        final Instrument instrument = state.instruments.get(drafts[0].decoder.instrumentId());
+        final Instrument instrument = state.instruments.get(drafts[0].instrumentId());
         clientListId.read(decoder.buffer(), nameOffset());
         for (int i = 0; i < size; i++) {
             members[i] = drafts[i].create(account, instrument, now);
@@ -154,9 +150,9 @@ public final class NewOrderListHandler implements CommandHandler {
         if (entry != NO_ORDER && orders.has(entry, OrderFlag.PERSISTENT)) {
             return RejectReason.UNSUPPORTED;
         }
-        RejectReason reason = drafts[0].check(members[0], command);
+        RejectReason reason = drafts[0].check(members[0], orders.instrument(lead), command);
         for (int i = 1; i < size && reason == RejectReason.NONE; i++) {
-            reason = entry == NO_ORDER ? drafts[i].check(stop, command) : checkExit(i);
+            reason = entry == NO_ORDER ? drafts[i].check(stop, orders.instrument(lead), command) : checkExit(i);
         }
         if (reason != RejectReason.NONE) {
             return reason;
@@ -184,9 +180,9 @@ public final class NewOrderListHandler implements CommandHandler {
         long buyLots = 0;
         long sellLots = 0;
         for (int i = 0; i < size; i++) {
-            final ClientOrderId id = drafts[i].clientOrderId;
+            final ClientOrderId id = drafts[i].clientOrderId();
             // With at most three orders, comparing each with its cyclic successor covers all pairs.
-            if (!id.isEmpty() && id.matches(drafts[(i + 1) % size].clientOrderId)) {
+            if (!id.isEmpty() && id.matches(drafts[(i + 1) % size].clientOrderId())) {
                 return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
             }
             final long lots = orders.mayRest(members[i]) ? orders.leaves(members[i]) : 0;
@@ -206,7 +202,7 @@ public final class NewOrderListHandler implements CommandHandler {
 
     private RejectReason checkCover(final Command command) {
         for (int i = 0; i < size; i++) {
-            orders.hold(members[i], funds.firstHold(members[i]));
+            orders.hold(members[i], funds.firstHold(members[i], orders.instrument(members[i])));
             if (orders.hold(members[i]) == Money.OVERFLOW) {
                 return RejectReason.NOTIONAL_OVERFLOW;
             }
@@ -225,8 +221,8 @@ public final class NewOrderListHandler implements CommandHandler {
                 : orders.hold(lead);
         final int head = members[0];
         if (second == Money.OVERFLOW
-                || balances.available(orders.account(head), orders.heldAsset(head)) < first
-                || balances.available(orders.account(lead), orders.heldAsset(lead)) < second) {
+                || accounts.available(orders.account(head), orders.heldAsset(head)) < first
+                || accounts.available(orders.account(lead), orders.heldAsset(lead)) < second) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         return KeySpendingLimit.covers(acceptance.spendingLimitOf(head, command), first, command.now())
@@ -249,7 +245,7 @@ public final class NewOrderListHandler implements CommandHandler {
             terms.link(lead, stop);
         }
         for (int i = 0; i < size; i++) {
-            acceptance.identify(members[i], command, drafts[i].clientOrderId);
+            acceptance.identify(members[i], command, drafts[i].clientOrderId());
             lists.listId(members[i], orders.id(members[0]));
             if (entry != NO_ORDER && i > 0) {
                 orders.addFlags(members[i], OrderFlag.PENDING);
@@ -261,7 +257,7 @@ public final class NewOrderListHandler implements CommandHandler {
             }
         }
         for (int i = 0; i < size; i++) {
-            acceptance.announce(members[i]);
+            acceptance.announce(members[i], orders.instrument(lead));
         }
         if (entry == NO_ORDER) {
             execution.beginPair(lead, stop, outcome);
@@ -273,7 +269,7 @@ public final class NewOrderListHandler implements CommandHandler {
         for (int i = 1; i < size; i++) {
             execution.startPending(members[i]);
         }
-        execution.begin(entry, outcome);
+        execution.begin(entry, orders.instrument(entry), outcome);
     }
 
     private int nameOffset() {

@@ -4,8 +4,9 @@ import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.OrderEvents;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
-import io.unidatum.exchange.engine.state.Balances;
+import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
@@ -14,18 +15,18 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Accepts validated orders: assigns their ids, places their holds and writes the acceptance events. */
 public final class OrderAcceptance {
     private final ExchangeState state;
+    private final AccountRegistry accounts;
     private final OrderRecords orders;
     private final OrderFunds funds;
-    private final Balances balances;
     private final OrderEvents events;
     private final SpecialOrderEvents specialEvents;
 
     public OrderAcceptance(
             final ExchangeState state, final OrderEvents events, final SpecialOrderEvents specialEvents) {
         this.state = state;
+        this.accounts = state.accounts;
         this.orders = state.orders;
         this.funds = state.funds;
-        this.balances = state.balances;
         this.events = events;
         this.specialEvents = specialEvents;
     }
@@ -45,13 +46,17 @@ public final class OrderAcceptance {
     /** Gives an order its id, time, connection and spending limit. */
     void number(final int order, final Command command, final ClientOrderId clientOrderId) {
         identify(order, command, clientOrderId);
-        charge(order, command);
+        if (accounts.hasSpendingLimits(orders.account(order))) {
+            charge(order, command);
+        }
     }
 
     /** Gives an order its id, time and connection. */
     void identify(final int order, final Command command, final ClientOrderId clientOrderId) {
         orders.identify(order, state.nextOrderId++, clientOrderId, command.now());
-        state.connections.assign(order, command.connectionId());
+        if (command.connectionId() != 0) {
+            state.connections.assign(order, command.connectionId());
+        }
     }
 
     /** Charges an order to the spending limit of the command's API key. */
@@ -68,10 +73,12 @@ public final class OrderAcceptance {
     }
 
     /** Places the order's hold and writes its acceptance events. */
-    void announce(final int order) {
-        balances.hold(orders.account(order), orders.heldAsset(order), orders.hold(order));
-        events.accepted(order);
-        if (orders.isSpecial(order)) {
+    void announce(final int order, final Instrument instrument) {
+        final boolean isSpecial = orders.isSpecial(order);
+        final int balance = accounts.balance(orders.account(order), instrument.heldSlot(orders.sideOrdinal(order)));
+        accounts.holdAt(balance, orders.hold(order));
+        events.accepted(order, instrument, balance);
+        if (isSpecial) {
             specialEvents.terms(order);
         }
     }

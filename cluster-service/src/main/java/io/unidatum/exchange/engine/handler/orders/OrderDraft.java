@@ -1,13 +1,13 @@
 package io.unidatum.exchange.engine.handler.orders;
 
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
-import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
+import io.unidatum.exchange.engine.command.OrderFields;
 import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.NewOrderRules;
 import io.unidatum.exchange.engine.rules.OrderRules;
@@ -38,8 +38,8 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 final class OrderDraft {
     private static final long DAY_NS = 86_400_000_000_000L;
 
-    final NewOrderDecoder decoder = new NewOrderDecoder();
-    final ClientOrderId clientOrderId = new ClientOrderId();
+    /** Wraps the order unless it is a plain limit order outside a group, for which the fields suffice. */
+    private final NewOrderDecoder decoder = new NewOrderDecoder();
 
     /** The orders that the checks treat as cancelled. */
     final ReplacedOrders replaced;
@@ -52,11 +52,8 @@ final class OrderDraft {
     private final RiskRules riskRules;
     private final QuoteAmount quoteAmount;
     private final OrderFactory factory;
-    /** The fields that every order needs, which {@link #checkForm} decodes once. */
-    private int codes;
-
-    private long price;
-    private long quantity;
+    private final OrderFields groupEntry;
+    private OrderFields fields;
     private boolean plainLimit;
 
     OrderDraft(final ExchangeState state, final OrderFactory factory) {
@@ -67,13 +64,38 @@ final class OrderDraft {
         this.accounts = state.accounts;
         this.riskRules = new RiskRules(state);
         this.factory = factory;
+        this.groupEntry = new OrderFields(state.hashing);
         this.replaced = new ReplacedOrders(state);
         this.quoteAmount = new QuoteAmount(state, replaced);
     }
 
-    /** Points the decoder at an order of a command's group, which is a NewOrder without its header. */
-    NewOrderDecoder wrapGroupEntry(final Command command, final int index) {
-        return wrapGroupEntry(decoder, command, index);
+    /** Takes the order of a NewOrder command. */
+    void read(final Command command) {
+        fields = command.order();
+        plainLimit = fields.isPlainLimit();
+        if (!plainLimit) {
+            decoder.wrap(
+                    command.buffer(),
+                    command.blockOffset(),
+                    command.blockLength(),
+                    command.version(NewOrderDecoder.BLOCK_LENGTH));
+        }
+    }
+
+    /** Takes an order of a command's group, which is a NewOrder without its header. */
+    void readGroupEntry(final Command command, final int index) {
+        wrapGroupEntry(decoder, command, index);
+        groupEntry.readNewOrder(command.bytes(), decoder.offset(), decoder.actingVersion(), command.account());
+        fields = groupEntry;
+        plainLimit = fields.isPlainLimit();
+    }
+
+    long instrumentId() {
+        return fields.instrumentId();
+    }
+
+    ClientOrderId clientOrderId() {
+        return fields.clientOrderId();
     }
 
     static NewOrderDecoder wrapGroupEntry(final NewOrderDecoder decoder, final Command command, final int index) {
@@ -91,50 +113,40 @@ final class OrderDraft {
      * @param isSized false for an exit that gets its quantity from its entry.
      */
     RejectReason checkForm(final Instrument instrument, final long now, final boolean isSized) {
-        final byte[] bytes = decoder.buffer().byteArray();
-        final int at = decoder.offset();
-        codes = NewOrderRules.codes(decoder);
-        price = getLong(bytes, at + NewOrderDecoder.priceEncodingOffset());
-        quantity = getLong(bytes, at + NewOrderDecoder.quantityEncodingOffset());
-        plainLimit = NewOrderRules.isPlainLimit(decoder, codes);
+
         RejectReason reason = plainLimit ? RejectReason.NONE : checkKind();
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        if (!clientOrderId
-                .read(bytes, at + NewOrderDecoder.clientOrderIdEncodingOffset())
-                .isPrintable()) {
+        if (!fields.clientOrderId().isPrintable()) {
             return RejectReason.INVALID_CLIENT_ORDER_ID;
         }
         if (!plainLimit || !isSized) {
             return checkTerms(instrument, now, isSized);
         }
-        reason = OrderRules.checkQuantity(instrument, quantity);
-        return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, price) : reason;
+        reason = OrderRules.checkQuantity(instrument, fields.quantity());
+        return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, fields.price()) : reason;
     }
 
     /** Creates the order from validated fields. The caller must release it if it is rejected. */
     int create(final int account, final Instrument instrument, final long now) {
-        clientOrderId.hashFor(state.hashing, accounts.id(account));
+        final OrderKind plainKind = fields.isImmediateOrCancel() ? OrderKind.LIMIT_IOC : OrderKind.LIMIT_GTC;
         final int order = factory.create(
                 account,
                 instrument,
-                NewOrderRules.side(codes).ordinal(),
-                plainLimit
-                        ? OrderKind.of(OrderType.LIMIT, NewOrderRules.plainTimeInForce(codes))
-                        : OrderKind.of(decoder.orderType(), decoder.timeInForce()),
-                instrument.ticks(price),
-                instrument.lots(quantity));
-        if (!plainLimit && !NewOrderRules.isPlain(decoder)) {
+                fields.sideOrdinal(),
+                plainLimit ? plainKind : OrderKind.of(decoder.orderType(), decoder.timeInForce()),
+                instrument.ticks(fields.price()),
+                instrument.lots(fields.quantity()));
+        if (!plainLimit && !NewOrderRules.isPlain(decoder, fields)) {
             addTerms(order, now);
         }
         return order;
     }
 
     /** Checks an order that is to enter the market now, and gives it a price and quantity if it has none. */
-    RejectReason check(final int order, final Command command) {
+    RejectReason check(final int order, final Instrument instrument, final Command command) {
         final int account = orders.account(order);
-        final Instrument instrument = orders.instrument(order);
         RejectReason reason = RejectReason.NONE;
         if (instrument.isRestricted) {
             reason = MarketAccess.checkNew(orders, order, replaced.bestFor(order));
@@ -142,16 +154,18 @@ final class OrderDraft {
         if (reason == RejectReason.NONE && !accounts.isWithinRate(account, command.now()) && !command.isTest()) {
             reason = RejectReason.RATE_LIMITED;
         }
-        if (reason == RejectReason.NONE && state.enforcesMinimumSize() && isTooSmall(order, orders.price(order))) {
+        if (reason == RejectReason.NONE
+                && state.enforcesMinimumSize()
+                && isTooSmall(order, instrument, orders.price(order))) {
             reason = RejectReason.ORDER_TOO_SMALL;
         }
         if (reason == RejectReason.NONE) {
-            reason = checkRoom(order);
+            reason = checkRoom(order, account, instrument);
         }
-        if (reason == RejectReason.NONE && !orders.isLimit(order)) {
+        if (reason == RejectReason.NONE && !plainLimit && !orders.isLimit(order)) {
             reason = findPrice(order, command.isTest());
         }
-        if (reason == RejectReason.NONE && orders.flags(order) != 0) {
+        if (reason == RejectReason.NONE && !plainLimit && orders.flags(order) != 0) {
             reason = checkFlags(order);
         }
 
@@ -162,10 +176,11 @@ final class OrderDraft {
 
     /** Checks an exit that will wait for its entry, using the entry's price in place of the market price. */
     RejectReason checkPending(final int order, final int entry) {
-        if (isTooSmall(order, orders.price(order))) {
+        final Instrument instrument = orders.instrument(order);
+        if (isTooSmall(order, instrument, orders.price(order))) {
             return RejectReason.ORDER_TOO_SMALL;
         }
-        if (state.openOrders.get(orders.account(order), clientOrderId) != NO_ORDER) {
+        if (state.openOrders.get(orders.account(order), clientOrderId()) != NO_ORDER) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (state.checksExitsAgainstEntryPrice()
@@ -205,13 +220,13 @@ final class OrderDraft {
         if (!NewOrderRules.areEnumsKnown(decoder, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        return NewOrderRules.isPlain(decoder) || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder)
+        return NewOrderRules.isPlain(decoder, fields) || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder)
                 ? RejectReason.NONE
                 : RejectReason.UNSUPPORTED;
     }
 
     private RejectReason checkTerms(final Instrument instrument, final long now, final boolean isSized) {
-        if (!isSized && quantity != 0) {
+        if (!isSized && fields.quantity() != 0) {
             return RejectReason.INVALID_QUANTITY;
         }
         final RejectReason reason = isSized ? NewOrderRules.checkQuantity(decoder, instrument) : RejectReason.NONE;
@@ -235,30 +250,27 @@ final class OrderDraft {
     }
 
     /** Whether the order is below the minimum notional at a price. A price of 0 means unknown, and passes. */
-    private boolean isTooSmall(final int order, final long ticks) {
-        return terms.isByAmount(order)
+    private boolean isTooSmall(final int order, final Instrument instrument, final long ticks) {
+        return !plainLimit && terms.isByAmount(order)
                 ? terms.quoteAmount(order) < ProtocolLimits.MIN_NOTIONAL
-                : ticks != 0 && orders.instrument(order).isTooSmall(ticks, orders.quantityLots(order));
+                : ticks != 0 && instrument.isTooSmall(ticks, orders.leaves(order));
     }
 
-    private RejectReason checkRoom(final int order) {
-        final int duplicate = state.openOrders.get(orders.account(order), clientOrderId);
+    private RejectReason checkRoom(final int order, final int account, final Instrument instrument) {
+        final int duplicate = state.openOrders.get(account, clientOrderId());
         if (duplicate != NO_ORDER && !replaced.contains(duplicate)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
         if (!orders.mayRest(order) && !orders.isConditional(order)) {
-            return replaced.count() == 0
-                    ? state.capacity.checkFill(orders.account(order), orders.instrument(order))
-                    : RejectReason.NONE;
+            return replaced.count() == 0 ? state.capacity.checkFill(account, instrument) : RejectReason.NONE;
         }
-        final RejectReason room =
-                state.capacity.checkOrders(orders.account(order), orders.instrument(order), 1 - replaced.count());
+        final RejectReason room = state.capacity.checkOrders(account, instrument, 1 - replaced.count());
         if (room != RejectReason.NONE) {
             return room;
         }
-        final boolean isOneTooMany = orders.isSpecial(order)
+        final boolean isOneTooMany = !plainLimit
                 && orders.type(order) == OrderType.TRAILING_STOP
-                && !orders.instrument(order).triggers.mayTrailAnother(accounts.master(orders.account(order)))
+                && !instrument.triggers.mayTrailAnother(accounts.master(account))
                 && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
     }
@@ -273,7 +285,7 @@ final class OrderDraft {
                 return RejectReason.NO_LIQUIDITY;
             }
             from = best.price();
-            if (state.enforcesMinimumSize() && isTooSmall(order, from)) {
+            if (state.enforcesMinimumSize() && isTooSmall(order, instrument, from)) {
                 return RejectReason.ORDER_TOO_SMALL;
             }
         } else if (orders.type(order) == OrderType.TRAILING_STOP) {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderKind;
 import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.protocol.FeeSchedule;
 
 /** Creates orders with their firm's fee rates. The id and hold are assigned later, on acceptance. */
 public final class OrderFactory {
@@ -30,10 +31,16 @@ public final class OrderFactory {
         final int master = accounts.master(account);
         final int feeTier = accounts.feeTier(master);
         final int earnedTier = accounts.earnedTier(master);
-        orders.rates(
-                order,
-                state.fees.makerRate(instrument.id, feeTier, earnedTier),
-                state.fees.takerRate(instrument.id, feeTier, earnedTier));
+        final FeeSchedule fees = state.fees;
+        if (earnedTier == FeeSchedule.NONE) {
+            final FeeSchedule.Rates rates = fees.rates(instrument.id, feeTier);
+            orders.rates(order, rates.maker(), rates.taker());
+        } else {
+            orders.rates(
+                    order,
+                    fees.makerRate(instrument.id, feeTier, earnedTier),
+                    fees.takerRate(instrument.id, feeTier, earnedTier));
+        }
         return order;
     }
 }

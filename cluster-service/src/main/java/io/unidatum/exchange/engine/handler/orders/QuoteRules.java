@@ -12,7 +12,6 @@ import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Balances;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.KeySpendingLimit;
@@ -28,7 +27,6 @@ final class QuoteRules {
     private final OrderRecords orders;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
-    private final Balances balances;
     private final CurrentRates rates;
     private final RiskRules riskRules;
     private final OrderFactory factory;
@@ -43,7 +41,6 @@ final class QuoteRules {
         this.orders = state.orders;
         this.funds = state.funds;
         this.accounts = state.accounts;
-        this.balances = state.balances;
         this.rates = new CurrentRates(state);
         this.riskRules = new RiskRules(state);
         this.factory = factory;
@@ -77,8 +74,8 @@ final class QuoteRules {
         if (!holdsFit) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        if (buyHold > balances.available(account, instrument.quote)
-                || sellHold > balances.available(account, instrument.base)) {
+        if (buyHold > accounts.available(account, instrument.quote)
+                || sellHold > accounts.available(account, instrument.base)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         return instrument.hasRoomFor(BookSide.BUY, moreBuyLots) && instrument.hasRoomFor(BookSide.SELL, moreSellLots)
@@ -133,7 +130,7 @@ final class QuoteRules {
     private long hold(final AccountPosition position, final int index) {
         final int kept = levels.kept(index);
         if (kept != NO_ORDER) {
-            return rates.holdFor(kept, levels.ticks(index), levels.lots(index));
+            return rates.holdFor(kept, position.instrument, levels.ticks(index), levels.lots(index));
         }
         final int order = levels.newOrder(index, position, factory);
         final long hold = funds.holdFor(order, orders.price(order), orders.leaves(order));

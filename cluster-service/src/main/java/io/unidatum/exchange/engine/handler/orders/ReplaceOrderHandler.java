@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.handler.orders;
 
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
@@ -18,7 +17,7 @@ import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 /** Handles ReplaceOrder, which atomically cancels one order and places another. */
 public final class ReplaceOrderHandler implements CommandHandler {
     private final ReplaceOrderDecoder decoder = new ReplaceOrderDecoder();
-    private final ClientOrderId clientOrderId = new ClientOrderId();
+
     private final ExchangeState state;
     private final OrderRecords orders;
     private final StopLosses stopLosses;
@@ -41,18 +40,13 @@ public final class ReplaceOrderHandler implements CommandHandler {
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
         final int account = state.accounts.customer(command.account());
-        final Instrument instrument =
-                state.instruments.get(newOrder.draft.wrapGroupEntry(command, 0).instrumentId());
+        newOrder.draft.readGroupEntry(command, 0);
+        final Instrument instrument = state.instruments.get(newOrder.draft.instrumentId());
         final RejectReason reason = newOrder.checkForm(command, account, instrument);
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        final int idOffset = decoder.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset();
-        final int old = decoder.orderId() != 0
-                ? state.openOrders.get(account, decoder.orderId())
-                : state.openOrders.get(
-                        account,
-                        clientOrderId.read(decoder.buffer(), idOffset).hashFor(state.hashing, command.account()));
+        final int old = state.openOrders.named(account, command.order());
         if (old == NO_ORDER || orders.instrument(old) != instrument) {
             return RejectReason.UNKNOWN_ORDER;
         }

@@ -91,9 +91,9 @@ class CallAuctionTest {
                 "status 1 OPEN (operator)");
         final ExchangeState state = market.exchange.machine.state();
         final int account = state.accounts.get(MAKER);
-        assertThat(state.balances.held(account, market.instrument().base)).isZero();
-        assertThat(state.balances.held(account, market.instrument().quote)).isZero();
-        assertThat(state.balances.available(account, market.instrument().quote)).isEqualTo(d("99999999.8"));
+        assertThat(state.accounts.held(account, market.instrument().base)).isZero();
+        assertThat(state.accounts.held(account, market.instrument().quote)).isZero();
+        assertThat(state.accounts.available(account, market.instrument().quote)).isEqualTo(d("99999999.8"));
     }
 
     @Test

@@ -137,9 +137,9 @@ class OrderLifecycleTest {
         final ExchangeState state = exchange.machine.state();
         final int seller = state.accounts.get(1004);
         final Asset dec = state.assets.get(EngineFixture.DEC);
-        assertThat(state.balances.held(seller, dec)).isEqualTo(d("99"));
+        assertThat(state.accounts.held(seller, dec)).isEqualTo(d("99"));
         accept(exchange.cancel(1004, response.orderId()));
-        assertThat(state.balances.available(seller, dec)).isEqualTo(d("99"));
+        assertThat(state.accounts.available(seller, dec)).isEqualTo(d("99"));
         Invariants.check(state, "after the cancel");
     }
 
@@ -290,7 +290,7 @@ class OrderLifecycleTest {
         final int fees = state.feeAccount();
         final Asset usd = state.assets.get(EngineFixture.USD);
         // The maker pays 0.1 % of 0.01 USD in total, which is 1,000 units. Each of the 100 taker orders pays 20 units.
-        assertThat(state.balances.available(fees, usd)).isEqualTo(1000 + 100 * 20);
+        assertThat(state.accounts.available(fees, usd)).isEqualTo(1000 + 100 * 20);
     }
 
     @Test

@@ -96,7 +96,7 @@ class SelfTradePreventionTest {
         final ExchangeState state = market.exchange.machine.state();
         final int taker = state.accounts.get(TAKER);
         final Asset dec = state.assets.get(EngineFixture.DEC);
-        assertThat(state.balances.held(taker, dec)).isEqualTo(d("6"));
+        assertThat(state.accounts.held(taker, dec)).isEqualTo(d("6"));
         assertThat(market.exchange.journal.take())
                 .element(1)
                 .isEqualTo(new Event.Reduced(

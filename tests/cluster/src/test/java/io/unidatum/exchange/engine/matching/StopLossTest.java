@@ -364,6 +364,6 @@ class StopLossTest {
     private String unsold() {
         final int trader = state.accounts.get(TRADER);
         final Asset asset = state.assets.get(EngineFixture.DEC);
-        return Decimal8.format(state.balances.available(trader, asset) + state.balances.held(trader, asset));
+        return Decimal8.format(state.accounts.available(trader, asset) + state.accounts.held(trader, asset));
     }
 }

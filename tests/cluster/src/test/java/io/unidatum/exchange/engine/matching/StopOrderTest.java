@@ -387,7 +387,7 @@ class StopOrderTest {
         final ExchangeState state = market.exchange.machine.state();
         final int taker = state.accounts.get(TAKER);
         final Asset usd = state.assets.get(EngineFixture.USD);
-        final long before = state.balances.available(taker, usd);
+        final long before = state.accounts.available(taker, usd);
         accept(send(TAKER, stop(BUY, "2", "105").id("mine")));
         assertThat(send(TAKER, limit(BUY, "2", "90").id("mine")).reason())
                 .isEqualTo(RejectReason.DUPLICATE_CLIENT_ORDER_ID);
@@ -395,8 +395,8 @@ class StopOrderTest {
         accept(market.exchange.trade(TAKER, c -> c.cancel(0, "mine")));
 
         market.assertEvents("cancelled 3 2 USER");
-        assertThat(state.balances.available(taker, usd)).isEqualTo(before);
-        assertThat(state.balances.held(taker, usd)).isZero();
+        assertThat(state.accounts.available(taker, usd)).isEqualTo(before);
+        assertThat(state.accounts.held(taker, usd)).isZero();
         assertThat(state.accounts.openOrders(taker)).isZero();
     }
 

@@ -136,7 +136,7 @@ class SlicedSnapshotTest {
         final int account = state.accounts.get(BUYER);
         machine.beginSnapshot(DISCARD);
 
-        state.balances.addAvailable(account, state.assets.get(EngineFixture.USD), 1);
+        state.accounts.addAvailable(account, state.assets.get(EngineFixture.USD), 1);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> machine.continueSnapshot(Integer.MAX_VALUE))

@@ -27,24 +27,25 @@ class BalancesTest {
                 final Asset asset = registry.get(1 + step % ASSETS);
                 switch (step % 3) {
                     case 0 -> {
-                        state.balances.addAvailable(account, asset, step);
+                        state.accounts.addAvailable(account, asset, step);
                         available.merge(asset.id, (long) step, Long::sum);
                     }
                     case 1 -> {
-                        state.balances.hold(account, asset, step);
-                        available.merge(asset.id, (long) -step, Long::sum);
-                        held.merge(asset.id, (long) step, Long::sum);
+                        final long amount = Math.min(step, state.accounts.available(account, asset));
+                        state.accounts.hold(account, asset, amount);
+                        available.merge(asset.id, -amount, Long::sum);
+                        held.merge(asset.id, amount, Long::sum);
                     }
                     default -> {
-                        final long taken = state.balances.held(account, asset);
-                        state.balances.takeHeld(account, asset, taken);
+                        final long taken = state.accounts.held(account, asset);
+                        state.accounts.takeHeld(account, asset, taken);
                         held.merge(asset.id, -taken, Long::sum);
                     }
                 }
             }
             for (final Asset asset : registry.sorted()) {
-                assertThat(state.balances.available(account, asset)).isEqualTo(available.getOrDefault(asset.id, 0L));
-                assertThat(state.balances.held(account, asset)).isEqualTo(held.getOrDefault(asset.id, 0L));
+                assertThat(state.accounts.available(account, asset)).isEqualTo(available.getOrDefault(asset.id, 0L));
+                assertThat(state.accounts.held(account, asset)).isEqualTo(held.getOrDefault(asset.id, 0L));
             }
         });
     }
@@ -57,12 +58,12 @@ class BalancesTest {
         final int account = state.accounts.create(1000);
         for (int id = 1; id <= ASSETS; id++) {
             registry.create(id, id);
-            state.balances.addAvailable(account, registry.get(id), id);
+            state.accounts.addAvailable(account, registry.get(id), id);
         }
         for (int id = 1; id <= ASSETS; id++) {
-            assertThat(state.balances.available(account, registry.get(id))).isEqualTo(id);
-            state.balances.addAvailable(account, registry.get(id), -id);
-            assertThat(state.balances.size()).isEqualTo(ASSETS - id);
+            assertThat(state.accounts.available(account, registry.get(id))).isEqualTo(id);
+            state.accounts.addAvailable(account, registry.get(id), -id);
+            assertThat(state.accounts.totalBalanceCount()).isEqualTo(ASSETS - id);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.benchmarks.engine;
 
 import io.unidatum.exchange.benchmarks.runner.Baton;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
-import io.unidatum.exchange.node.service.LogLookahead;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
@@ -42,7 +41,6 @@ public final class Replay {
     private final OrderCycle cycle;
     private final RecordingRing ring;
     private final ExchangeStateMachine machine;
-    private final LogLookahead lookahead;
     private final Ingress ingress;
     private final long validNs;
     private final long stepNs;
@@ -64,7 +62,6 @@ public final class Replay {
         this.stepNs = stepNs;
         ring = venue.ring;
         machine = venue.machine;
-        lookahead = new LogLookahead(machine);
         ingress = traffic.hasGroups() ? new GroupIngress(machine, traffic) : new BatchIngress();
         validNs = traffic.validNs();
         startNs = machine.time();
@@ -160,7 +157,6 @@ public final class Replay {
         int entry = 0;
         while (entry < end) {
             final int length = log.length(entry);
-            lookahead.onCommand(buffer, entry);
             final int responseLength = machine.onCommand(
                     log.timestamp(entry), CommandEncoders.GATEWAY, buffer, entry + CommandLog.HEADER_LENGTH, length);
             responses.putInt(limit, responseLength);

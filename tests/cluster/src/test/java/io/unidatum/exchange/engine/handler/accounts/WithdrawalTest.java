@@ -103,8 +103,8 @@ class WithdrawalTest {
         rules("5", "1", "0", true);
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0.1", 1));
         final ExchangeState state = exchange.machine.state();
-        assertThat(state.balances.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
-        assertThat(state.balances.available(state.accounts.get(2), asset())).isZero();
+        assertThat(state.accounts.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
+        assertThat(state.accounts.available(state.accounts.get(2), asset())).isZero();
     }
 
     @Test
@@ -161,11 +161,11 @@ class WithdrawalTest {
         accept(request(1001, "10"));
         accept(exchange.trade(1001, c -> c.killSwitch("stop")));
         final ExchangeState state = exchange.machine.state();
-        assertThat(state.balances.held(state.accounts.get(1001), asset())).isEqualTo(d("30.2"));
+        assertThat(state.accounts.held(state.accounts.get(1001), asset())).isEqualTo(d("30.2"));
         accept(exchange.operate(1002, c -> c.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "")));
         accept(end(1001, 1, WithdrawalState.COMPLETED, "0", 1));
         accept(end(1001, 2, WithdrawalState.FAILED, "0", 0));
-        assertThat(state.balances.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
+        assertThat(state.accounts.available(state.accounts.get(1001), asset())).isEqualTo(d("79.9"));
     }
 
     @Test
@@ -176,7 +176,7 @@ class WithdrawalTest {
         assertThat(exchange.limit(1001, Side.SELL, "1", "10").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
         accept(exchange.limit(1001, Side.SELL, "0.9", "10"));
         final ExchangeState state = exchange.machine.state();
-        assertThat(state.balances.held(state.accounts.get(1001), asset())).isEqualTo(d("100"));
+        assertThat(state.accounts.held(state.accounts.get(1001), asset())).isEqualTo(d("100"));
         Invariants.check(state, "shared");
     }
 

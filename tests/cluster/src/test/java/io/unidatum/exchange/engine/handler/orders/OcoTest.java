@@ -209,9 +209,9 @@ class OcoTest {
         final ExchangeState state = market.exchange.machine.state();
         final int maker = state.accounts.get(MAKER);
         final Asset dec = state.assets.get(EngineFixture.DEC);
-        assertThat(state.balances.held(maker, dec)).isEqualTo(d("2"));
+        assertThat(state.accounts.held(maker, dec)).isEqualTo(d("2"));
         market.buy("1", "105"); // Order 6. From its first trade, the limit leg's hold is computed on its own.
-        assertThat(state.balances.held(maker, dec)).isZero();
+        assertThat(state.accounts.held(maker, dec)).isZero();
     }
 
     @Test

@@ -96,7 +96,7 @@ class OrderListTest {
         market.sell("6", "94");
 
         assertThat(open(3, 4, 5)).containsOnly("closed");
-        assertThat(state.balances.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.USD)))
+        assertThat(state.accounts.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.USD)))
                 .isEqualTo(d("973.565"));
     }
 
@@ -111,7 +111,7 @@ class OrderListTest {
                 .noneMatch(event -> event.contains("SELF_TRADE"))
                 .contains("cancelled 5 3 OTO");
         assertThat(open(3, 5, 6, 7)).containsOnly("closed");
-        assertThat(state.balances.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.DEC)))
+        assertThat(state.accounts.available(state.accounts.get(TRADER), state.assets.get(EngineFixture.DEC)))
                 .isZero();
     }
 
@@ -267,6 +267,6 @@ class OrderListTest {
     }
 
     private String held(final int asset) {
-        return Decimal8.format(state.balances.held(state.accounts.get(TRADER), state.assets.get(asset)));
+        return Decimal8.format(state.accounts.held(state.accounts.get(TRADER), state.assets.get(asset)));
     }
 }

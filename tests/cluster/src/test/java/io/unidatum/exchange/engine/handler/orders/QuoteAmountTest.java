@@ -69,8 +69,8 @@ class QuoteAmountTest {
         final ExchangeState state = market.exchange.machine.state();
         final int taker = state.accounts.get(TAKER);
         final Asset usd = state.assets.get(EngineFixture.USD);
-        assertThat(state.balances.held(taker, usd)).isZero();
-        assertThat(state.balances.available(taker, usd)).isEqualTo(d("100000000") - d("100.2"));
+        assertThat(state.accounts.held(taker, usd)).isZero();
+        assertThat(state.accounts.available(taker, usd)).isEqualTo(d("100000000") - d("100.2"));
     }
 
     @Test
