@@ -90,7 +90,7 @@ public final class ExchangeStateMachine {
     public ExchangeStateMachine(
             final JournalSink journal, final long hashKey, final SenderCheck senders, final int maxRememberedRequests) {
         state = new ExchangeState(maxRememberedRequests, hashKey);
-        state.onProgress = () -> journal.onProgress(state.time);
+        state.onProgress(() -> journal.onProgress(state.time()));
         framer = new JournalFramer(journal);
         final OriginWriter origin = new OriginWriter();
         final OrderEvents orderEvents = new OrderEvents(state, framer, origin);
@@ -199,7 +199,7 @@ public final class ExchangeStateMachine {
         if (!state.skipsSequencesOnRestore()) {
             return;
         }
-        final long now = Math.max(state.time, timestampNs);
+        final long now = Math.max(state.time(), timestampNs);
         // A sender cannot know which of its commands were lost, so all its numbers are in doubt.
         state.senders.clear();
         framer.skipTo(now / NANOS_PER_MICRO);
@@ -217,11 +217,11 @@ public final class ExchangeStateMachine {
      * failed may only now be executed, and its sender will retry it.
      */
     public void onNewTerm(final long timestampNs) {
-        final long gapNs = timestampNs - state.time;
+        final long gapNs = timestampNs - state.time();
         if (gapNs <= 0) {
             return;
         }
-        state.time = timestampNs;
+        state.time(timestampNs);
         state.requests.prolong(gapNs);
         if (!state.deadlines.awaitsClients()) {
             return;
@@ -235,7 +235,7 @@ public final class ExchangeStateMachine {
      * The cluster time, in ns, from which a call of {@link #onTimer} is due, or Long.MAX_VALUE if nothing is scheduled.
      */
     public long nextDeadline() {
-        return state.purges.isEmpty() ? state.deadlines.next() : state.time;
+        return state.purges.isEmpty() ? state.deadlines.next() : state.time();
     }
 
     /**
@@ -263,11 +263,10 @@ public final class ExchangeStateMachine {
      * @throws IllegalStateException if another snapshot is in progress.
      */
     public void beginSnapshot(final KeyedSnapshotSink sink) {
-        if (state.barrier.capture != null) {
+        if (state.barrier.isActive()) {
             throw new IllegalStateException("a snapshot is already in progress");
         }
-        state.barrier.number++;
-        state.barrier.capture = new SnapshotCapture(state, snapshotWriter, sink);
+        state.barrier.begin(() -> new SnapshotCapture(state, snapshotWriter, sink));
     }
 
     /**
@@ -277,15 +276,12 @@ public final class ExchangeStateMachine {
      * @throws IllegalStateException if the snapshot is inconsistent and must be abandoned. The state is not affected.
      */
     public boolean continueSnapshot(final int messages) {
-        if (state.barrier.capture.advance(messages)) {
-            state.barrier.capture = null;
-        }
-        return state.barrier.capture == null;
+        return state.barrier.advance(messages);
     }
 
     /** Ends the snapshot in progress, if any, without completing it. */
     public void abandonSnapshot() {
-        state.barrier.capture = null;
+        state.barrier.end();
     }
 
     /**
@@ -296,7 +292,7 @@ public final class ExchangeStateMachine {
      *     unusable then.
      */
     public void onSnapshotMessage(final DirectBuffer buffer, final int offset, final int length) {
-        if (!snapshotReader.isStarted() && (state.time != 0 || state.initialised)) {
+        if (!snapshotReader.isStarted() && (state.time() != 0 || state.initialised())) {
             throw new IllegalStateException("a snapshot can only be restored into a fresh state machine");
         }
         snapshotReader.onMessage(buffer, offset, length);
@@ -334,17 +330,17 @@ public final class ExchangeStateMachine {
 
     /** The number of orders accepted since the exchange began. */
     public long acceptedOrderCount() {
-        return state.nextOrderId - 1;
+        return state.nextOrderId() - 1;
     }
 
     /** The number of trades since the exchange began. */
     public long tradeCount() {
-        return state.nextTradeId - 1;
+        return state.nextTradeId() - 1;
     }
 
     /** The cluster time of the last command, in nanoseconds since 1970. */
     public long time() {
-        return state.time;
+        return state.time();
     }
 
     /** Returns a live view of the journal's retention floor and the nodes' disk space status. */
@@ -354,12 +350,12 @@ public final class ExchangeStateMachine {
 
     /** The encoding version in which events are written. */
     public int encodingVersion() {
-        return state.encodingVersion;
+        return state.encodingVersion();
     }
 
     /** Whether the genesis command has been executed. */
     public boolean isInitialised() {
-        return state.initialised;
+        return state.initialised();
     }
 
     /** The limits in force. */
@@ -418,13 +414,13 @@ public final class ExchangeStateMachine {
 
     /** Advances the clock and returns the new time. Due actions are run and written in their own frames. */
     private long advance(final long timestampNs) {
-        return advance(timestampNs, state.time);
+        return advance(timestampNs, state.time());
     }
 
     /** As {@link #advance(long)}, but leaves a backlog of timers that were due at the given time to the slices. */
     private long advance(final long timestampNs, final long backlogUntil) {
-        final long now = Math.max(state.time, timestampNs);
-        state.time = now;
+        final long now = Math.max(state.time(), timestampNs);
+        state.time(now);
         state.requests.expire(now);
         state.overdue.refresh();
         if (state.deadlines.next() <= now) {
@@ -436,7 +432,7 @@ public final class ExchangeStateMachine {
     }
 
     private void beginScheduled(final long now) {
-        state.commandNumber++;
+        state.countCommand();
         events.beginOwn(now);
     }
 
@@ -447,7 +443,7 @@ public final class ExchangeStateMachine {
 
     /** These events do not belong to the command, because clients count the events of a mass cancel. */
     private void publishRefusals() {
-        beginScheduled(state.time);
+        beginScheduled(state.time());
         router.market().publishAll();
         endScheduled();
     }

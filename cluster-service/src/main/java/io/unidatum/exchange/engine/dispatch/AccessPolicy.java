@@ -44,11 +44,11 @@ public final class AccessPolicy {
         command.role(role);
         if (command.templateId() == GenesisDecoder.TEMPLATE_ID) {
             final boolean itsOwnKey = !principal.equals(Bytes32.ZERO) && principal.equals(router.genesisKey(command));
-            return itsOwnKey && (!state.initialised || role == Role.OPERATOR)
+            return itsOwnKey && (!state.initialised() || role == Role.OPERATOR)
                     ? RejectReason.NONE
                     : RejectReason.NOT_AUTHORISED;
         }
-        if (!state.initialised) {
+        if (!state.initialised()) {
             return RejectReason.NOT_INITIALISED;
         }
         return router.mayBeSentBy(command, role) ? RejectReason.NONE : RejectReason.NOT_AUTHORISED;

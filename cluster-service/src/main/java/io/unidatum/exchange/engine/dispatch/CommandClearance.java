@@ -50,7 +50,7 @@ public final class CommandClearance {
         }
         events.beginOwn(command.now());
         dueWork.applyTo(account, command.now());
-        if (state.accounts.openOrders(account) <= state.overdue.searchLimit) {
+        if (state.accounts.openOrders(account) <= state.overdue.searchLimit()) {
             execution.overdueRemoval().clear(account);
         }
         reach.clear(command, account);

@@ -25,13 +25,13 @@ public final class CommandEvents {
 
     void begin(final Command command) {
         origin.set(command);
-        framer.begin(command.now(), state.encodingVersion);
+        framer.begin(command.now(), state.encodingVersion());
     }
 
     /** Begins events that no command has caused. */
     public void beginOwn(final long now) {
         origin.clear();
-        framer.begin(now, state.encodingVersion);
+        framer.begin(now, state.encodingVersion());
     }
 
     /** Reports the spending limits that have changed, and ends the events. */

@@ -57,7 +57,7 @@ public final class CommandExecutor {
             outcome.reject(RejectReason.IN_DOUBT);
             return;
         }
-        sender.lastUsed = command.now();
+        sender.lastUsed(command.now());
         if (sender.isNew(command.requestIdLow())) {
             checkAndRun(command, outcome);
             sender.remember(command.requestIdLow(), outcome);
@@ -136,20 +136,20 @@ public final class CommandExecutor {
         // Read the outcome first: extending a record may move it and put another record in its slot.
         state.requests.recall(record, outcome);
         state.requests.extend(record, admission.rememberUntil(command));
-        outcome.isReplayed = true;
+        outcome.markReplayed();
     }
 
     private RejectReason run(final Command command, final Outcome outcome) {
 
-        state.commandNumber++;
+        state.countCommand();
         events.begin(command);
         final RejectReason reason = router.handle(command, outcome);
-        outcome.lastSequence = framer.lastOfCommand();
+        outcome.lastSequence(framer.lastOfCommand());
         if (cascade.hasWork()) {
             runCascade(command, outcome);
         }
-        outcome.rejectReason = reason.value();
-        outcome.firstSequence = framer.firstOfCommand();
+        outcome.rejectReason(reason.value());
+        outcome.firstSequence(framer.firstOfCommand());
         events.end();
         return reason;
     }
@@ -163,7 +163,7 @@ public final class CommandExecutor {
         // Clients count the orders of a mass cancel from its sequences, so these exclude follow-on events in lists.
         if (command.templateId() != MassCancelDecoder.TEMPLATE_ID
                 && command.templateId() != FirmMassCancelDecoder.TEMPLATE_ID) {
-            outcome.lastSequence = framer.lastOfCommand();
+            outcome.lastSequence(framer.lastOfCommand());
         }
     }
 }

@@ -269,7 +269,7 @@ public final class CommandRouter {
      * Commands of version 2 are instead rejected by their handlers, and those rejections are remembered.
      */
     public boolean isDormant(final Command command) {
-        return state.encodingVersion < routes[command.templateId()].encodingVersion() && state.initialised;
+        return state.encodingVersion() < routes[command.templateId()].encodingVersion() && state.initialised();
     }
 
     /** Runs the handler of a well-formed command. */

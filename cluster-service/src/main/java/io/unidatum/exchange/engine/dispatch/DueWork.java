@@ -78,7 +78,7 @@ public final class DueWork {
         }
         WatchedConnection connection = state.details.firstConnection(account);
         while (connection != null) {
-            final WatchedConnection next = connection.next;
+            final WatchedConnection next = connection.next();
             if (state.overdue.isDue(connection)) {
                 fire(deadlines.connections, connectionGrace, connection, now);
             }
@@ -99,7 +99,7 @@ public final class DueWork {
             apply(heap, action, now);
             return;
         }
-        int room = heap.firstTime() <= backlogUntil ? 0 : state.purges.sliceSize;
+        int room = heap.firstTime() <= backlogUntil ? 0 : state.purges.sliceSize();
         while (room > 0 && heap.size() != 0 && heap.firstTime() <= now) {
             final int openBefore = state.openOrders.size();
             fireFirst(heap, action, now);

@@ -86,7 +86,7 @@ public final class GroupExecutor {
             state.senders.remove(sender);
             return refuse(refusal);
         }
-        sender.lastUsed = state.time;
+        sender.lastUsed(state.time());
         sender.discardBelow(group.firstNumber() - group.awaited());
         return executeAll(sender, group.firstNumber(), group.count());
     }
@@ -104,7 +104,7 @@ public final class GroupExecutor {
     }
 
     private int executeAll(final Sender sender, final long firstNumber, final int count) {
-        response.begin(sender.epoch, firstNumber, state.time, RejectReason.NONE);
+        response.begin(sender.epoch, firstNumber, state.time(), RejectReason.NONE);
         framer.beginGroup();
         for (int from = 0; from < count; from += window.length) {
             final int size = Math.min(window.length, count - from);
@@ -121,7 +121,7 @@ public final class GroupExecutor {
 
     private void decode(final long epoch, final long firstNumber, final int from, final int size) {
         final MessageUnpacker unpacked = commands;
-        final long now = state.time;
+        final long now = state.time();
         for (int i = 0; i < size; i++) {
             final int index = from + i;
             final Command command = window[i];
@@ -151,7 +151,7 @@ public final class GroupExecutor {
     }
 
     private int refuse(final RejectReason reason) {
-        response.begin(group.epoch(), group.firstNumber(), state.time, reason);
+        response.begin(group.epoch(), group.firstNumber(), state.time(), reason);
         return isResponding ? response.end() : 0;
     }
 }

@@ -49,15 +49,15 @@ public final class GroupResponse {
     void add(final Command command, final Outcome outcome, final boolean rejectsNumber) {
         final byte[] to = bytes;
         final long start = length;
-        putByte(to, start + ShortOutcome.ORDER_STATUS_OFFSET, outcome.orderStatus);
-        putByte(to, start + ShortOutcome.CANCEL_REASON_OFFSET, outcome.cancelReason);
+        putByte(to, start + ShortOutcome.ORDER_STATUS_OFFSET, outcome.orderStatus());
+        putByte(to, start + ShortOutcome.CANCEL_REASON_OFFSET, outcome.cancelReason());
         putShort(to, start + ShortOutcome.TEMPLATE_ID_OFFSET, command.templateId());
-        putShort(to, start + ShortOutcome.REJECT_REASON_OFFSET, outcome.rejectReason);
+        putShort(to, start + ShortOutcome.REJECT_REASON_OFFSET, outcome.rejectReason());
         putLong(to, start + ShortOutcome.ACCOUNT_OFFSET, command.account());
-        putLong(to, start + ShortOutcome.ORDER_ID_OFFSET, outcome.orderId);
-        putLong(to, start + ShortOutcome.LEAVES_QUANTITY_OFFSET, outcome.leavesQuantity);
-        putLong(to, start + ShortOutcome.FIRST_SEQUENCE_OFFSET, outcome.firstSequence);
-        putLong(to, start + ShortOutcome.LAST_SEQUENCE_OFFSET, outcome.lastSequence);
+        putLong(to, start + ShortOutcome.ORDER_ID_OFFSET, outcome.orderId());
+        putLong(to, start + ShortOutcome.LEAVES_QUANTITY_OFFSET, outcome.leavesQuantity());
+        putLong(to, start + ShortOutcome.FIRST_SEQUENCE_OFFSET, outcome.firstSequence());
+        putLong(to, start + ShortOutcome.LAST_SEQUENCE_OFFSET, outcome.lastSequence());
 
         int flags = rejectsNumber ? ShortOutcome.REJECTS_NUMBER : 0;
         long at = start + ShortOutcome.FIXED_LENGTH;
@@ -67,16 +67,16 @@ public final class GroupResponse {
             putLong(to, at + Long.BYTES, command.requestIdLow());
             at += ShortOutcome.REQUEST_ID_LENGTH;
         }
-        if ((outcome.filledQuantity | outcome.filledNotional | outcome.fee) != 0) {
+        if ((outcome.filledQuantity() | outcome.filledNotional() | outcome.fee()) != 0) {
             flags |= ShortOutcome.HAS_FILLS;
-            putLong(to, at, outcome.filledQuantity);
-            putLong(to, at + Long.BYTES, outcome.filledNotional);
-            putLong(to, at + 2 * Long.BYTES, outcome.fee);
+            putLong(to, at, outcome.filledQuantity());
+            putLong(to, at + Long.BYTES, outcome.filledNotional());
+            putLong(to, at + 2 * Long.BYTES, outcome.fee());
             at += ShortOutcome.FILLS_LENGTH;
         }
-        if (outcome.isReplayed) {
+        if (outcome.isReplayed()) {
             flags |= ShortOutcome.IS_REPLAYED;
-            putLong(to, at, outcome.time);
+            putLong(to, at, outcome.time());
             at += Long.BYTES;
         }
         putShort(to, start + ShortOutcome.FLAGS_OFFSET, flags);

@@ -51,8 +51,8 @@ public final class MessageExecutor {
     /** Returns the length of the response. */
     public int execute(final DirectBuffer buffer, final int offset, final int length) {
         responses.clear();
-        outcome.reset(state.time);
-        if (!command.read(copy.of(buffer, offset, length), 0, length, state.time)) {
+        outcome.reset(state.time());
+        if (!command.read(copy.of(buffer, offset, length), 0, length, state.time())) {
             return reject(RejectReason.MALFORMED);
         }
         if (command.templateId() == ClusterTimeQueryDecoder.TEMPLATE_ID && command.isFixed()) {
@@ -67,7 +67,7 @@ public final class MessageExecutor {
     }
 
     private int executeCommand(final Command each) {
-        outcome.reset(state.time);
+        outcome.reset(state.time());
         executor.execute(each, outcome);
         state.positions.dropUnused(1);
         final int responseLength = responses.writeOutcome(each, outcome);
@@ -82,7 +82,7 @@ public final class MessageExecutor {
         if (!batch.read(command)) {
             return reject(RejectReason.MALFORMED);
         }
-        if (state.initialised && !state.hasBatches()) {
+        if (state.initialised() && !state.hasBatches()) {
             return reject(RejectReason.UNSUPPORTED);
         }
         int responseLength = 0;
@@ -97,7 +97,7 @@ public final class MessageExecutor {
         if (!command.isFixed() || command.blockLength() < BalancesQueryDecoder.BLOCK_LENGTH) {
             return reject(RejectReason.MALFORMED);
         }
-        if (!state.initialised) {
+        if (!state.initialised()) {
             return reject(RejectReason.NOT_INITIALISED);
         }
         if (!state.hasBalancesQuery()) {

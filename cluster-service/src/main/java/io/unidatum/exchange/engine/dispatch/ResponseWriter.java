@@ -71,11 +71,11 @@ public final class ResponseWriter {
                 .requestIdHigh(command.requestIdHigh())
                 .requestIdLow(command.requestIdLow())
                 .lastSequence(lastSequence)
-                .price(terms.price)
-                .quantity(terms.quantity)
-                .stopPrice(terms.stopPrice)
-                .hold(terms.hold)
-                .exitHold(terms.exitHold);
+                .price(terms.price())
+                .quantity(terms.quantity())
+                .stopPrice(terms.stopPrice())
+                .hold(terms.hold())
+                .exitHold(terms.exitHold());
         return MessageHeaderEncoder.ENCODED_LENGTH + OrderTestedEncoder.BLOCK_LENGTH;
     }
 
@@ -86,17 +86,20 @@ public final class ResponseWriter {
         putLong(to, at + CommandOutcomeEncoder.requestIdLowEncodingOffset(), command.requestIdLow());
         putLong(to, at + CommandOutcomeEncoder.accountEncodingOffset(), command.account());
         putShort(to, at + CommandOutcomeEncoder.commandTemplateIdEncodingOffset(), command.templateId());
-        putShort(to, at + CommandOutcomeEncoder.rejectReasonEncodingOffset(), outcome.rejectReason);
-        putByte(to, at + CommandOutcomeEncoder.orderStatusEncodingOffset(), outcome.orderStatus);
-        putByte(to, at + CommandOutcomeEncoder.cancelReasonEncodingOffset(), outcome.cancelReason);
-        putByte(to, at + CommandOutcomeEncoder.replayedEncodingOffset(), outcome.isReplayed ? REPLAYED : NOT_REPLAYED);
-        putLong(to, at + CommandOutcomeEncoder.orderIdEncodingOffset(), outcome.orderId);
-        putLong(to, at + CommandOutcomeEncoder.filledQuantityEncodingOffset(), outcome.filledQuantity);
-        putLong(to, at + CommandOutcomeEncoder.leavesQuantityEncodingOffset(), outcome.leavesQuantity);
-        putLong(to, at + CommandOutcomeEncoder.filledNotionalEncodingOffset(), outcome.filledNotional);
-        putLong(to, at + CommandOutcomeEncoder.feeEncodingOffset(), outcome.fee);
-        putLong(to, at + CommandOutcomeEncoder.firstSequenceEncodingOffset(), outcome.firstSequence);
-        putLong(to, at + CommandOutcomeEncoder.lastSequenceEncodingOffset(), outcome.lastSequence);
-        putLong(to, at + CommandOutcomeEncoder.timeEncodingOffset(), outcome.time);
+        putShort(to, at + CommandOutcomeEncoder.rejectReasonEncodingOffset(), outcome.rejectReason());
+        putByte(to, at + CommandOutcomeEncoder.orderStatusEncodingOffset(), outcome.orderStatus());
+        putByte(to, at + CommandOutcomeEncoder.cancelReasonEncodingOffset(), outcome.cancelReason());
+        putByte(
+                to,
+                at + CommandOutcomeEncoder.replayedEncodingOffset(),
+                outcome.isReplayed() ? REPLAYED : NOT_REPLAYED);
+        putLong(to, at + CommandOutcomeEncoder.orderIdEncodingOffset(), outcome.orderId());
+        putLong(to, at + CommandOutcomeEncoder.filledQuantityEncodingOffset(), outcome.filledQuantity());
+        putLong(to, at + CommandOutcomeEncoder.leavesQuantityEncodingOffset(), outcome.leavesQuantity());
+        putLong(to, at + CommandOutcomeEncoder.filledNotionalEncodingOffset(), outcome.filledNotional());
+        putLong(to, at + CommandOutcomeEncoder.feeEncodingOffset(), outcome.fee());
+        putLong(to, at + CommandOutcomeEncoder.firstSequenceEncodingOffset(), outcome.firstSequence());
+        putLong(to, at + CommandOutcomeEncoder.lastSequenceEncodingOffset(), outcome.lastSequence());
+        putLong(to, at + CommandOutcomeEncoder.timeEncodingOffset(), outcome.time());
     }
 }

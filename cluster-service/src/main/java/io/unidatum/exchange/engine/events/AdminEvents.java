@@ -67,8 +67,8 @@ public final class AdminEvents {
                 .quoteAsset(instrument.quote.id)
                 .tickSize(instrument.tickSize)
                 .lotSize(instrument.lotSize)
-                .maxOrderQuantity(instrument.maxOrderQuantity)
-                .protectionBand(instrument.protectionBand);
+                .maxOrderQuantity(instrument.maxOrderQuantity())
+                .protectionBand(instrument.protectionBand());
         origin.write(instrumentCreated.origin());
         instrumentCreated
                 .buffer()

@@ -81,10 +81,10 @@ public final class FirmEvents {
                 .quantity(protection.quantity)
                 .windowNs(protection.windowNs)
                 .freezeNs(protection.freezeNs)
-                .frozenUntil(protection.frozenUntil)
+                .frozenUntil(protection.frozenUntil())
                 .instrumentId(protection.instrument.id);
         // Another firm's order triggers the protection, and its request id must not be disclosed to the maker.
-        if (protection.frozenUntil == 0) {
+        if (protection.frozenUntil() == 0) {
             origin.write(protectionChanged.origin());
         } else {
             origin.writeNone(protectionChanged.origin());

@@ -36,7 +36,7 @@ public final class MarketEvents {
                 .wrapAndApplyHeader(framer.buffer(), offset, header)
                 .instrumentSequence(instrument.nextSequence())
                 .instrumentId(instrument.id)
-                .status(instrument.publishedStatus);
+                .status(instrument.publishedStatus());
         if (until != Deadlines.NEVER) {
             statusChanged.until(until);
         }
@@ -57,11 +57,11 @@ public final class MarketEvents {
                         header)
                 .instrumentId(instrument.id)
                 .instrumentSequence(instrument.nextSequence())
-                .maxOrderQuantity(instrument.maxOrderQuantity)
-                .haltDurationNs(instrument.haltDurationNs)
-                .auctionDurationNs(instrument.auctionDurationNs)
-                .protectionBand(instrument.protectionBand)
-                .collar(instrument.collar);
+                .maxOrderQuantity(instrument.maxOrderQuantity())
+                .haltDurationNs(instrument.haltDurationNs())
+                .auctionDurationNs(instrument.auctionDurationNs())
+                .protectionBand(instrument.protectionBand())
+                .collar(instrument.collar());
         origin.write(rulesChanged.origin());
         reason.write(
                 rulesChanged.buffer(), rulesChanged.offset() + InstrumentRulesChangedEncoder.reasonEncodingOffset());

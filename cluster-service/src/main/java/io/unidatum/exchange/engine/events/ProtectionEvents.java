@@ -60,9 +60,9 @@ public final class ProtectionEvents {
                 .account(accounts.id(connection.account))
                 .accountSequence(accounts.nextSequence(connection.account))
                 .connectionId(connection.id)
-                .sessionId(connection.sessionId)
-                .gracePeriodNs(connection.gracePeriodNs)
-                .deadline(connection.deadline)
+                .sessionId(connection.sessionId())
+                .gracePeriodNs(connection.gracePeriodNs())
+                .deadline(connection.deadline())
                 .state(newState);
         origin.write(connectionChanged.origin());
     }

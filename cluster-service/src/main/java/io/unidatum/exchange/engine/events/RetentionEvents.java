@@ -31,8 +31,8 @@ public final class RetentionEvents {
         consumerChanged
                 .wrapAndApplyHeader(framer.buffer(), next(ConsumerChangedEncoder.BLOCK_LENGTH), header)
                 .enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
-                .sequence(consumer.sequence)
-                .position(consumer.position);
+                .sequence(consumer.sequence())
+                .position(consumer.position());
         origin.write(consumerChanged.origin());
         consumer.writeName(
                 consumerChanged.buffer(), consumerChanged.offset() + ConsumerChangedEncoder.consumerEncodingOffset());
@@ -43,8 +43,8 @@ public final class RetentionEvents {
     public void acknowledged(final JournalConsumer consumer, final JournalRetention retention) {
         acknowledged
                 .wrapAndApplyHeader(framer.buffer(), next(JournalAcknowledgedEncoder.BLOCK_LENGTH), header)
-                .sequence(consumer.sequence)
-                .position(consumer.position)
+                .sequence(consumer.sequence())
+                .position(consumer.position())
                 .floorSequence(retention.floorSequence())
                 .floorPosition(retention.floorPosition());
         origin.write(acknowledged.origin());

@@ -32,9 +32,9 @@ public final class SpendingEvents implements SpendingLimitRegistry.Listener {
                 .account(accounts.id(account))
                 .accountSequence(accounts.nextSequence(account))
                 .apiKeyId(apiKeyId)
-                .amount(limit == null ? 0 : limit.amount)
+                .amount(limit == null ? 0 : limit.amount())
                 .assetId(limit == null ? 0 : limit.asset.id)
-                .period(limit == null ? SpendingPeriod.NULL_VAL : limit.period);
+                .period(limit == null ? SpendingPeriod.NULL_VAL : limit.period());
         origin.write(limitChanged.origin());
     }
 
@@ -42,12 +42,12 @@ public final class SpendingEvents implements SpendingLimitRegistry.Listener {
     public void changed(final KeySpendingLimit limit) {
         changed.wrapAndApplyHeader(framer.buffer(), next(SpendingChangedEncoder.BLOCK_LENGTH), header)
                 .apiKeyId(limit.apiKeyId)
-                .amount(limit.amount)
-                .spent(limit.spent)
-                .reserved(limit.reserved)
-                .resetTime(limit.resetTime)
+                .amount(limit.amount())
+                .spent(limit.spent())
+                .reserved(limit.reserved())
+                .resetTime(limit.resetTime())
                 .assetId(limit.asset.id)
-                .period(limit.period);
+                .period(limit.period());
     }
 
     private int next(final int blockLength) {

@@ -8,10 +8,18 @@ import org.agrona.MutableDirectBuffer;
 public final class JournalConsumer {
     static final int NAME_LENGTH = 16;
 
-    public long sequence;
-    public long position;
+    private long sequence;
+    private long position;
     private long nameHigh;
     private long nameLow;
+
+    public long sequence() {
+        return sequence;
+    }
+
+    public long position() {
+        return position;
+    }
 
     public JournalConsumer readName(final DirectBuffer buffer, final int offset) {
         nameHigh = buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
@@ -50,5 +58,11 @@ public final class JournalConsumer {
 
     private static boolean isNameCharacter(final byte b) {
         return b >= 'a' && b <= 'z' || b >= '0' && b <= '9' || b == '-';
+    }
+
+    /** Sets the sequence of the last event that the consumer has acknowledged, and the position after that event. */
+    public void moveTo(final long newSequence, final long newPosition) {
+        sequence = newSequence;
+        position = newPosition;
     }
 }

@@ -88,8 +88,7 @@ public final class JournalRetention {
     public JournalConsumer add(final JournalConsumer name) {
         final JournalConsumer consumer = new JournalConsumer();
         consumer.copyName(name);
-        consumer.sequence = floorSequence;
-        consumer.position = floorPosition;
+        consumer.moveTo(floorSequence, floorPosition);
         int index = size++;
         while (index > 0 && consumers[index - 1].compareName(name) > 0) {
             consumers[index] = consumers[index - 1];
@@ -140,8 +139,8 @@ public final class JournalRetention {
         long sequence = Long.MAX_VALUE;
         long position = Long.MAX_VALUE;
         for (int i = 0; i < size; i++) {
-            sequence = Math.min(sequence, consumers[i].sequence);
-            position = Math.min(position, consumers[i].position);
+            sequence = Math.min(sequence, consumers[i].sequence());
+            position = Math.min(position, consumers[i].position());
         }
         if (marginNs > 0) {
             final int index = checkpoints.newestUpTo(now - marginNs);

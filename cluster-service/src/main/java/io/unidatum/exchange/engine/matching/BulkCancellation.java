@@ -44,13 +44,13 @@ public final class BulkCancellation {
 
     /** Cancels an order that has expired, or purges its instrument if too many have already expired in this run. */
     public void expire(final int order) {
-        if (expiryRun != state.commandNumber) {
-            expiryRun = state.commandNumber;
+        if (expiryRun != state.commandNumber()) {
+            expiryRun = state.commandNumber();
             expiredInRun = 0;
         }
         final boolean keepsTrading = state.tradesAroundOverdueOrders();
         expiredInRun++;
-        if (keepsTrading ? expiredInRun > purges.sliceSize : needsPurge(expiredInRun)) {
+        if (keepsTrading ? expiredInRun > purges.sliceSize() : needsPurge(expiredInRun)) {
             purges.begin(orders.instrument(order), !keepsTrading);
         } else {
             execution.cancel(order, CancelReason.EXPIRED, null);
@@ -64,7 +64,7 @@ public final class BulkCancellation {
      * @return the number of orders that are left to purges.
      */
     public int cancelForAllAccounts(final Instrument instrument, final OrderSides sides) {
-        final Progress progress = new Progress(state.onProgress);
+        final Progress progress = new Progress(state.onProgress());
         final SelectedOrderIds selection = new SelectedOrderIds(state, order -> {
             progress.step();
             return (instrument == null || orders.instrument(order) == instrument)
@@ -91,7 +91,7 @@ public final class BulkCancellation {
                 purges.endFirst();
                 market.publish(purge.instrument);
                 execution.cascade().resume(purge.instrument);
-            } else if (++cancelled == purges.sliceSize) {
+            } else if (++cancelled == purges.sliceSize()) {
                 purges.endTurn();
                 return;
             }
@@ -99,7 +99,7 @@ public final class BulkCancellation {
     }
 
     private boolean needsPurge(final int count) {
-        return count > purges.threshold && state.cancelsInSlices();
+        return count > purges.threshold() && state.cancelsInSlices();
     }
 
     private static void cover(final Purge purge, final OrderSides sides, final SelectedOrderIds selection) {
@@ -114,7 +114,7 @@ public final class BulkCancellation {
     /** Cancels the next order of a purge, or returns false if none is left. */
     private boolean cancelNext(final Purge purge) {
         final Expiries expiries = purge.instrument.expiries;
-        if (expiries.firstTime() <= state.time) {
+        if (expiries.firstTime() <= state.time()) {
             execution.cancel(expiries.first(), CancelReason.EXPIRED, null);
             return true;
         }

@@ -28,25 +28,25 @@ public final class CallAuction {
     /** Matches all crossing orders, and returns whether any trade occurred. */
     boolean uncross(final Instrument instrument) {
         entrants.enter(instrument);
-        final long tradesBefore = state.nextTradeId;
+        final long tradesBefore = state.nextTradeId();
         lowest = Long.MAX_VALUE;
         highest = 0;
-        long reference = instrument.lastPrice / instrument.tickSize;
+        long reference = instrument.lastPrice() / instrument.tickSize;
         do {
             auction.find(instrument.book, reference);
             events.uncrossed(instrument, auction.price(), auction.volume(), auction.surplus());
             if (auction.volume() != 0) {
                 reference = auction.price();
-                final long before = state.nextTradeId;
+                final long before = state.nextTradeId();
                 instrument.book.uncrossOnce(reference);
-                if (state.nextTradeId != before) {
+                if (state.nextTradeId() != before) {
                     lowest = Math.min(lowest, reference);
                     highest = Math.max(highest, reference);
                 }
             }
         } while (instrument.book.isCrossed());
         entrants.leave(instrument);
-        return state.nextTradeId != tradesBefore;
+        return state.nextTradeId() != tradesBefore;
     }
 
     /** Clears the book of the entrants of an auction that was interrupted and does not need to be resumed. */

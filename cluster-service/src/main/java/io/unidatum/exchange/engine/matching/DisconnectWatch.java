@@ -31,20 +31,20 @@ public final class DisconnectWatch {
         WatchedConnection connection = state.connections.get(account, id);
         if (connection == null) {
             connection = state.connections.open(account, id, clusterSessionId);
-            connection.lowestOrderId = state.nextOrderId;
+            connection.lowestOrderId(state.nextOrderId());
         } else {
             state.connections.move(connection, clusterSessionId);
             state.deadlines.connections.remove(connection);
         }
-        connection.sessionId = sessionId;
-        connection.gracePeriodNs = gracePeriodNs;
-        connection.deadline = 0;
+        connection.sessionId(sessionId);
+        connection.gracePeriodNs(gracePeriodNs);
+        connection.deadline(0);
         events.connectionChanged(connection, ConnectionState.OPEN);
     }
 
     /** Starts or restarts a connection's grace period. A connection without one is closed immediately. */
     public void lose(final WatchedConnection connection, final long now) {
-        lose(connection, connection.gracePeriodNs, now);
+        lose(connection, connection.gracePeriodNs(), now);
     }
 
     private void lose(final WatchedConnection connection, final long periodNs, final long now) {
@@ -52,8 +52,8 @@ public final class DisconnectWatch {
         if (periodNs == 0) {
             close(connection);
         } else {
-            connection.deadline = Money.addSaturating(now, periodNs);
-            state.deadlines.connections.set(connection, connection.deadline);
+            connection.deadline(Money.addSaturating(now, periodNs));
+            state.deadlines.connections.set(connection, connection.deadline());
             events.connectionChanged(connection, ConnectionState.LOST);
         }
     }
@@ -62,13 +62,13 @@ public final class DisconnectWatch {
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.connections.byId()) {
             final WatchedConnection connection = (WatchedConnection) timed;
-            if (connection.deadline <= state.time - gapNs) {
+            if (connection.deadline() <= state.time() - gapNs) {
                 // The grace period ended before the gap, so the connection's orders are already overdue.
                 continue;
             }
             state.barrier.preserveAccount(connection.account);
-            connection.deadline = Money.addSaturating(connection.deadline, gapNs);
-            state.deadlines.connections.set(connection, connection.deadline);
+            connection.deadline(Money.addSaturating(connection.deadline(), gapNs));
+            state.deadlines.connections.set(connection, connection.deadline());
             events.connectionChanged(connection, ConnectionState.LOST);
         }
     }
@@ -77,7 +77,7 @@ public final class DisconnectWatch {
     public void close(final WatchedConnection connection) {
         state.deadlines.connections.remove(connection);
         state.connections.close(connection);
-        connection.deadline = 0;
+        connection.deadline(0);
         events.connectionChanged(connection, ConnectionState.CLOSED);
         cancellation.cancel(connection);
     }
@@ -96,7 +96,7 @@ public final class DisconnectWatch {
         final long graceNs = state.hasGatewayGracePeriod() ? EngineLimits.GATEWAY_GRACE_PERIOD_NS : 0;
         for (final WatchedConnection connection : state.connections.ofSession(clusterSessionId)) {
             if (!connection.isLost()) {
-                lose(connection, Math.max(connection.gracePeriodNs, graceNs), now);
+                lose(connection, Math.max(connection.gracePeriodNs(), graceNs), now);
             }
         }
     }

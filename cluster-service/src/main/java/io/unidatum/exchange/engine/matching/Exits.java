@@ -127,7 +127,7 @@ public final class Exits {
                 continue;
             }
             if (orders.id(order) == lists.listId(order)) {
-                execution.cancel(order, CancelReason.OTO, orders.id(order) == outcome.orderId ? outcome : null);
+                execution.cancel(order, CancelReason.OTO, orders.id(order) == outcome.orderId() ? outcome : null);
             } else if (lists.dueLots(order) != 0) {
                 wake(order);
             } else if (lists.entry(order) == NO_ORDER && orders.has(order, OrderFlag.PENDING)) {

@@ -30,8 +30,8 @@ final class FillOrKill {
 
     /** Whether an order would fill completely now. If so, no overdue order is left in its way. */
     boolean fills(final int order) {
-        final long worstTicks = orders.instrument(order).isRestricted
-                ? PriceCollar.worstTicks(orders, order, state.commandNumber)
+        final long worstTicks = orders.instrument(order).isRestricted()
+                ? PriceCollar.worstTicks(orders, order, state.commandNumber())
                 : orders.price(order);
         return orders.instrument(order).book.canFill(order, worstTicks, state.maxOrdersSearched())
                 || state.boundsBookSearches() && fillsByTotals(order, worstTicks);

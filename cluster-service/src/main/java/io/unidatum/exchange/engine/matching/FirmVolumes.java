@@ -68,9 +68,9 @@ public final class FirmVolumes {
         if (details.volume(master) == null) {
             details.volume(master, new FirmVolume(master, accounts.id(master)));
             state.deadlines.reviews.set(
-                    details.volume(master), TradingVolume.nextReview(accounts.id(master), state.time));
+                    details.volume(master), TradingVolume.nextReview(accounts.id(master), state.time()));
         }
-        details.volume(master).add(TradingVolume.day(state.time), worth);
+        details.volume(master).add(TradingVolume.day(state.time()), worth);
     }
 
     /** Returns a trade's value in the volume asset, or 0 if there is no last price to convert its quote asset. */

@@ -60,7 +60,7 @@ public final class MakerProtections {
         final MakerProtection protection = new MakerProtection(
                 account, instrument, decoder.quantity(), isOn ? decoder.windowNs() : 0, isOn ? decoder.freezeNs() : 0);
         final AccountPosition position = state.positions.obtain(account, instrument);
-        position.protection = isOn ? protection : null;
+        position.protection(isOn ? protection : null);
         state.positions.recount(position);
         events.protectionChanged(protection);
         return RejectReason.NONE;
@@ -68,8 +68,8 @@ public final class MakerProtections {
 
     /** Records a fill of a protected maker's quote. */
     void onFill(final MakerProtection protection, final long quantity) {
-        if (protection.fill(quantity, state.time) && !protection.isDue) {
-            protection.isDue = true;
+        if (protection.fill(quantity, state.time()) && !protection.isDue()) {
+            protection.isDue(true);
             due.add(protection);
         }
     }
@@ -78,10 +78,10 @@ public final class MakerProtections {
     void fire() {
         for (int i = 0; i < due.size(); i++) {
             final MakerProtection protection = due.get(i);
-            protection.isDue = false;
+            protection.isDue(false);
             protection.clear();
-            protection.frozenUntil =
-                    protection.freezeNs == 0 ? Long.MAX_VALUE : Money.addSaturating(state.time, protection.freezeNs);
+            protection.frozenUntil(
+                    protection.freezeNs == 0 ? Long.MAX_VALUE : Money.addSaturating(state.time(), protection.freezeNs));
             events.protectionChanged(protection);
             cancellation.cancelQuotes(protection.account, protection.instrument);
         }

@@ -41,7 +41,7 @@ public final class MarketStatus {
 
     /** Checks whether an instrument may change to a status. Has no side effects. */
     public static RejectReason check(final Instrument instrument, final InstrumentStatus status) {
-        final boolean matches = trades(status) && instrument.status != InstrumentStatus.AUCTION;
+        final boolean matches = trades(status) && instrument.status() != InstrumentStatus.AUCTION;
         return matches && instrument.book.isCrossed() ? RejectReason.BOOK_CROSSED : RejectReason.NONE;
     }
 
@@ -58,38 +58,38 @@ public final class MarketStatus {
 
     void publish(final Instrument instrument) {
         final InstrumentStatus status = statusToPublish(instrument);
-        if (status == instrument.publishedStatus) {
+        if (status == instrument.publishedStatus()) {
             return;
         }
-        instrument.publishedStatus = status;
+        instrument.publishedStatus(status);
         final FixedText refusal = instrument.isClosedByPurge() ? IS_PURGING : IS_SUSPENDED;
         events.statusChanged(
                 instrument,
                 state.deadlines.instruments.time(instrument),
-                status == instrument.status ? ACCEPTS_ORDERS : refusal,
+                status == instrument.status() ? ACCEPTS_ORDERS : refusal,
                 false);
     }
 
     /** Halts an instrument in which an order would have traded beyond the collar. */
     void haltByCollar(final Instrument instrument) {
-        change(instrument, InstrumentStatus.HALTED, instrument.haltDurationNs, BY_COLLAR, false);
+        change(instrument, InstrumentStatus.HALTED, instrument.haltDurationNs(), BY_COLLAR, false);
     }
 
     /** Ends an expired status. A halt is followed by an auction if one is needed, and then by continuous trading. */
     public void onDue(final Instrument instrument) {
         if (instrument.isClosedByPurge()) {
             // Reopening could uncross the book, and so trade the orders that are still to be cancelled.
-            change(instrument, instrument.status, EngineLimits.STATUS_EXTENSION_NS, IS_PURGING, false);
+            change(instrument, instrument.status(), EngineLimits.STATUS_EXTENSION_NS, IS_PURGING, false);
             return;
         }
-        final boolean wasHalted = instrument.status == InstrumentStatus.HALTED;
-        if (wasHalted && (instrument.auctionDurationNs != 0 || instrument.book.isCrossed())) {
-            change(instrument, InstrumentStatus.AUCTION, instrument.auctionDurationNs, HALT_IS_OVER, false);
-            if (instrument.auctionDurationNs != 0) {
+        final boolean wasHalted = instrument.status() == InstrumentStatus.HALTED;
+        if (wasHalted && (instrument.auctionDurationNs() != 0 || instrument.book.isCrossed())) {
+            change(instrument, InstrumentStatus.AUCTION, instrument.auctionDurationNs(), HALT_IS_OVER, false);
+            if (instrument.auctionDurationNs() != 0) {
                 return;
             }
         }
-        final boolean endsHalt = instrument.status == InstrumentStatus.HALTED;
+        final boolean endsHalt = instrument.status() == InstrumentStatus.HALTED;
         change(instrument, InstrumentStatus.OPEN, 0, endsHalt ? HALT_IS_OVER : AUCTION_IS_OVER, false);
     }
 
@@ -100,20 +100,20 @@ public final class MarketStatus {
             final FixedText reason,
             final boolean byCommand) {
         if (status == InstrumentStatus.OPEN
-                && instrument.status != InstrumentStatus.AUCTION
+                && instrument.status() != InstrumentStatus.AUCTION
                 && instrument.triggers.isInterrupted()) {
             // Reopen through an auction, which resets the collar's reference price. Otherwise the order that breached
             // the collar would halt the instrument again.
             change(instrument, InstrumentStatus.AUCTION, 0, reason, byCommand);
         }
-        final boolean uncrosses = instrument.status == InstrumentStatus.AUCTION && trades(status);
+        final boolean uncrosses = instrument.status() == InstrumentStatus.AUCTION && trades(status);
         final boolean hasTraded = uncrosses && auction.uncross(instrument);
-        if (state.showsTriggeredOrdersInAuctions() && !uncrosses && trades(status) && !trades(instrument.status)) {
+        if (state.showsTriggeredOrdersInAuctions() && !uncrosses && trades(status) && !trades(instrument.status())) {
             auction.abandon(instrument);
         }
-        final long until = durationNs == 0 ? Deadlines.NEVER : state.time + durationNs;
+        final long until = durationNs == 0 ? Deadlines.NEVER : state.time() + durationNs;
         instrument.status(status);
-        instrument.publishedStatus = statusToPublish(instrument);
+        instrument.publishedStatus(statusToPublish(instrument));
         if (durationNs == 0) {
             state.deadlines.instruments.remove(instrument);
         } else {
@@ -130,9 +130,9 @@ public final class MarketStatus {
 
     private InstrumentStatus statusToPublish(final Instrument instrument) {
         final boolean refusesOrders = instrument.isClosedByPurge() || state.retention.isOrderEntrySuspended();
-        return refusesOrders && instrument.status != InstrumentStatus.HALTED && state.publishesRefusalOfOrders()
+        return refusesOrders && instrument.status() != InstrumentStatus.HALTED && state.publishesRefusalOfOrders()
                 ? InstrumentStatus.CANCEL_ONLY
-                : instrument.status;
+                : instrument.status();
     }
 
     /** Whether orders are matched in a status. */

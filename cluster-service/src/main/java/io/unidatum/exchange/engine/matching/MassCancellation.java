@@ -87,7 +87,7 @@ public final class MassCancellation {
     /** Cancels the open orders that were sent under an account's connection. */
     void cancel(final WatchedConnection connection) {
         count = 0;
-        for (int order = accountOrders.firstFrom(connection.account, connection.lowestOrderId);
+        for (int order = accountOrders.firstFrom(connection.account, connection.lowestOrderId());
                 order != NO_ORDER;
                 order = accountOrders.next(order)) {
             if (extras.connectionId(order) == connection.id) {

@@ -148,7 +148,7 @@ public final class OrderExecution implements MarketResumption {
         if (!orders.isSpecial(order) || passesPreMatchChecks(order, outcome)) {
             place(order, instrument, outcome);
         }
-        if (instrument.highestTraded != 0) {
+        if (instrument.highestTraded() != 0) {
             protections.fire();
             cascade.onTraded(instrument);
         }
@@ -156,17 +156,17 @@ public final class OrderExecution implements MarketResumption {
 
     private void place(final int order, final Instrument instrument, final Outcome outcome) {
         long worstTicks = orders.price(order);
-        if (instrument.isRestricted) {
-            if (instrument.status == InstrumentStatus.AUCTION) {
+        if (instrument.isRestricted()) {
+            if (instrument.status() == InstrumentStatus.AUCTION) {
                 rest(order, instrument, outcome);
                 return;
             }
-            if (instrument.status == InstrumentStatus.HALTED) {
+            if (instrument.status() == InstrumentStatus.HALTED) {
                 // An earlier level of the same mass quote has breached the collar and halted the instrument.
                 cancel(order, CancelReason.PRICE_COLLAR, outcome);
                 return;
             }
-            worstTicks = PriceCollar.worstTicks(orders, order, state.commandNumber);
+            worstTicks = PriceCollar.worstTicks(orders, order, state.commandNumber());
         }
         final Placement placement = instrument.book.wouldMatch(orders.sideOrdinal(order), worstTicks)
                 ? instrument.book.match(order, worstTicks)
@@ -176,7 +176,7 @@ public final class OrderExecution implements MarketResumption {
             close(order);
         } else if (placement == Placement.SELF_TRADE) {
             cancelSelfTrade(order, outcome);
-        } else if (instrument.isRestricted && PriceCollar.hasStopped(orders, order, worstTicks)) {
+        } else if (instrument.isRestricted() && PriceCollar.hasStopped(orders, order, worstTicks)) {
             stopAtCollar(order, outcome);
         } else if (orders.isSpecial(order) && stopLosses.needsStandby(order)) {
             stopLosses.standBy(order);
@@ -334,7 +334,7 @@ public final class OrderExecution implements MarketResumption {
 
     /** Whether a triggered or activated order would violate a post-only rule. Other orders are rejected on entry. */
     private boolean violatesPostOnly(final int order) {
-        final boolean postOnlyMarket = orders.instrument(order).status == InstrumentStatus.POST_ONLY;
+        final boolean postOnlyMarket = orders.instrument(order).status() == InstrumentStatus.POST_ONLY;
         return postOnlyMarket && !orders.mayRest(order)
                 || (postOnlyMarket || orders.has(order, OrderFlag.POST_ONLY))
                         && MarketAccess.wouldTake(orders.instrument(order), orders.side(order), orders.price(order));
@@ -372,7 +372,7 @@ public final class OrderExecution implements MarketResumption {
             register(order);
         }
         events.rested(order, instrument);
-        if (instrument.triggers.hasStandby() && instrument.status == InstrumentStatus.OPEN) {
+        if (instrument.triggers.hasStandby() && instrument.status() == InstrumentStatus.OPEN) {
             cascade.resume(instrument);
         }
     }

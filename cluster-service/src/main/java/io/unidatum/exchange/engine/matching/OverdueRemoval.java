@@ -133,7 +133,7 @@ public final class OverdueRemoval {
     }
 
     private static boolean isMatching(final Instrument instrument) {
-        return MarketStatus.trades(instrument.status) && !instrument.isClosedByPurge();
+        return MarketStatus.trades(instrument.status()) && !instrument.isClosedByPurge();
     }
 
     /** Returns the best order of a side, or null if there is none within the limit. */

@@ -54,7 +54,7 @@ final class SelectionStarts {
         if (lowestIds.size() == MAX_ENTRIES) {
             lowestIds.clear();
         }
-        lowestIds.put(key, order == NO_ORDER ? state.nextOrderId : orders.id(order));
+        lowestIds.put(key, order == NO_ORDER ? state.nextOrderId() : orders.id(order));
         return order;
     }
 

@@ -103,16 +103,16 @@ public final class TradeSettlement implements IndexedListener {
         if (state.tracksPositions()) {
             final AccountPosition makersPosition = fillPosition(maker, instrument, quantity, notional);
             fillPosition(taker, instrument, quantity, notional);
-            if (makersPosition.protection != null && !auction && wasQuote(maker, makersStop)) {
-                execution.protections().onFill(makersPosition.protection, quantity);
+            if (makersPosition.protection() != null && !auction && wasQuote(maker, makersStop)) {
+                execution.protections().onFill(makersPosition.protection(), quantity);
             }
         }
 
         events.trade(
-                state.nextTradeId++,
+                state.takeTradeId(),
                 maker,
                 taker,
-                instrument.lastPrice,
+                instrument.lastPrice(),
                 quantity,
                 notional,
                 makerFee,
@@ -235,7 +235,7 @@ public final class TradeSettlement implements IndexedListener {
         final long released = orders.hold(order) - hold;
         final long spent = Sides.choose(side, notional + fee, quantity);
         if (accounts.hasSpendingLimits(account)) {
-            funds.spend(order, spent, hold, state.time);
+            funds.spend(order, spent, hold, state.time());
         } else {
             orders.hold(order, hold);
         }

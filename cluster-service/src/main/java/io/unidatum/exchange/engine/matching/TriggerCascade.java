@@ -59,7 +59,7 @@ public final class TriggerCascade {
     /** Elects a waiting order if the last price has already reached its trigger. */
     public void electIfReached(final int order) {
         final Instrument instrument = orders.instrument(order);
-        final long lastTicks = instrument.ticks(instrument.lastPrice);
+        final long lastTicks = instrument.ticks(instrument.lastPrice());
         if (lastTicks != 0 && instrument.triggers.isReached(order, lastTicks)) {
             instrument.triggers.elect(order);
             resume(instrument);
@@ -69,23 +69,22 @@ public final class TriggerCascade {
     /** Elects the orders triggered by the trades of the last execution. */
     void onTraded(final Instrument instrument) {
         if (instrument.triggers.isWaiting()) {
-            instrument.triggers.elect(instrument.lowestTraded, instrument.highestTraded, state.barrier);
+            instrument.triggers.elect(instrument.lowestTraded(), instrument.highestTraded(), state.barrier);
             resume(instrument);
         }
-        instrument.lowestTraded = Long.MAX_VALUE;
-        instrument.highestTraded = 0;
+        instrument.forgetTraded();
     }
 
     /** Queues an instrument for processing if it has elected or standby orders. */
     public void resume(final Instrument instrument) {
-        if (instrument.inCascade || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
+        if (instrument.inCascade() || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
             return;
         }
-        instrument.inCascade = true;
+        instrument.inCascade(true);
         if (last == null) {
             first = instrument;
         } else {
-            last.nextInCascade = instrument;
+            last.nextInCascade(instrument);
         }
         last = instrument;
     }
@@ -111,7 +110,7 @@ public final class TriggerCascade {
     private void drain(final Outcome outcome) {
         while (first != null) {
             final Instrument instrument = first;
-            if (instrument.status == InstrumentStatus.AUCTION
+            if (instrument.status() == InstrumentStatus.AUCTION
                     && state.showsTriggeredOrdersInAuctions()
                     && !instrument.isClosedByPurge()) {
                 execution.entrants().show(instrument, outcome);
@@ -122,10 +121,10 @@ public final class TriggerCascade {
                 exits.catchUp(outcome);
                 order = instrument.triggers.next(instrument.book);
             }
-            first = instrument.nextInCascade;
+            first = instrument.nextInCascade();
             last = first == null ? null : last;
-            instrument.nextInCascade = null;
-            instrument.inCascade = false;
+            instrument.nextInCascade(null);
+            instrument.inCascade(false);
         }
     }
 
@@ -148,7 +147,7 @@ public final class TriggerCascade {
         }
         orders.removeFlags(order, OrderFlag.INTERRUPTED);
         execution.execute(
-                order, orders.instrument(order), orders.id(order) == outcome.orderId ? outcome : ignoredOutcome);
+                order, orders.instrument(order), orders.id(order) == outcome.orderId() ? outcome : ignoredOutcome);
     }
 
     /**
@@ -157,7 +156,7 @@ public final class TriggerCascade {
      */
     private boolean mayRun(final Instrument instrument) {
         return state.holdsTriggeredOrdersUntilOpen()
-                ? instrument.status == InstrumentStatus.OPEN && !instrument.isClosedByPurge()
+                ? instrument.status() == InstrumentStatus.OPEN && !instrument.isClosedByPurge()
                 : OrderRules.acceptsTriggeredOrders(instrument);
     }
 
@@ -215,6 +214,6 @@ public final class TriggerCascade {
         final long hold = funds.worstHold(order);
         funds.changeHold(other, orders.hold(other) + orders.hold(order) - hold);
         funds.changeHold(order, hold);
-        execution.cancel(other, CancelReason.OCO, orders.id(other) == outcome.orderId ? outcome : null);
+        execution.cancel(other, CancelReason.OCO, orders.id(other) == outcome.orderId() ? outcome : null);
     }
 }

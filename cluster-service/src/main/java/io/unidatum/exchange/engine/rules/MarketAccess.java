@@ -43,7 +43,7 @@ public final class MarketAccess {
         if (instrument.isClosedByPurge()) {
             return RejectReason.OVERLOADED;
         }
-        return switch (instrument.status) {
+        return switch (instrument.status()) {
             case HALTED -> RejectReason.INSTRUMENT_HALTED;
             case CANCEL_ONLY -> RejectReason.INSTRUMENT_CANCEL_ONLY;
             case AUCTION -> waits || mayRest ? RejectReason.NONE : RejectReason.INSTRUMENT_IN_AUCTION;
@@ -66,7 +66,7 @@ public final class MarketAccess {
             final boolean keepsPriority,
             final long newTicks) {
         final Instrument instrument = orders.instrument(order);
-        if (keepsPriority && instrument.status != InstrumentStatus.HALTED) {
+        if (keepsPriority && instrument.status() != InstrumentStatus.HALTED) {
             return RejectReason.NONE;
         }
         return checkNew(instrument, waits, true, postOnly, orders.side(order), newTicks);
@@ -80,7 +80,7 @@ public final class MarketAccess {
     /** Whether an order would take liquidity from the opposite side's best level, which may be null. */
     public static boolean wouldTake(
             final Instrument instrument, final PriceLevel best, final BookSide side, final long ticks) {
-        if (instrument.status == InstrumentStatus.AUCTION) {
+        if (instrument.status() == InstrumentStatus.AUCTION) {
             return false;
         }
         return best != null && (side == BookSide.BUY ? best.price() <= ticks : best.price() >= ticks);

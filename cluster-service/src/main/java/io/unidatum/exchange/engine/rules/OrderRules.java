@@ -15,7 +15,7 @@ public final class OrderRules {
         if (!instrument.lot.divides(quantity)) {
             return RejectReason.QUANTITY_NOT_ON_LOT;
         }
-        return quantity > instrument.maxOrderQuantity ? RejectReason.QUANTITY_TOO_LARGE : RejectReason.NONE;
+        return quantity > instrument.maxOrderQuantity() ? RejectReason.QUANTITY_TOO_LARGE : RejectReason.NONE;
     }
 
     public static RejectReason checkPrice(final Instrument instrument, final long price) {
@@ -27,6 +27,6 @@ public final class OrderRules {
 
     /** Whether the instrument's status allows triggered orders to execute. */
     public static boolean acceptsTriggeredOrders(final Instrument instrument) {
-        return OrderTypes.acceptsTriggeredOrders(instrument.status);
+        return OrderTypes.acceptsTriggeredOrders(instrument.status());
     }
 }

@@ -20,15 +20,11 @@ public final class PriceCollar {
      */
     public static long worstTicks(final OrderRecords orders, final int order, final long commandNumber) {
         final Instrument instrument = orders.instrument(order);
-        if (instrument.collarCommand != commandNumber) {
-            instrument.collarCommand = commandNumber;
-            instrument.collarReference = instrument.lastPrice;
-        }
-        final long reference = instrument.collarReference;
-        if (instrument.collar == 0 || reference == 0) {
+        final long reference = instrument.collarReference(commandNumber);
+        if (instrument.collar() == 0 || reference == 0) {
             return orders.price(order);
         }
-        final long width = Money.share(reference, instrument.collar);
+        final long width = Money.share(reference, instrument.collar());
         final long highest = Money.addSaturating(reference, width) / instrument.tickSize;
         final long lowest = -Math.floorDiv(width - reference, instrument.tickSize);
         // The collar applies in both directions. If the best opposite price is too favourable, nothing trades.

@@ -15,7 +15,7 @@ public final class ProtectionPrice {
      * @return the price in ticks, or {@link Money#OVERFLOW} if it is out of range.
      */
     public static long ticks(final Instrument instrument, final BookSide side, final long ticks) {
-        final long band = Money.share(ticks, instrument.protectionBand);
+        final long band = Money.share(ticks, instrument.protectionBand());
         final long protection = side == BookSide.BUY ? Money.add(ticks, band) : ticks - band;
         return Money.multiply(protection, instrument.tickSize) == Money.OVERFLOW ? Money.OVERFLOW : protection;
     }

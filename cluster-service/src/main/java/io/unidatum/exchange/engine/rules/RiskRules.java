@@ -65,8 +65,8 @@ public final class RiskRules {
             details.limits(account, limits);
         } else {
             final AccountPosition position = state.positions.obtain(account, instrument);
-            details.countLimitedInstruments(account, (limits == null ? 0 : 1) - (position.limits == null ? 0 : 1));
-            position.limits = limits;
+            details.countLimitedInstruments(account, (limits == null ? 0 : 1) - (position.limits() == null ? 0 : 1));
+            position.limits(limits);
             state.positions.recount(position);
         }
         refresh(account);
@@ -140,7 +140,7 @@ public final class RiskRules {
                     state.positions.get(i < 0 ? account : details.subAccounts(account)[i], instrument);
             if (part != null) {
                 now = Position.add(now, buy ? part.position.quantity() : -part.position.quantity());
-                openLots = Money.addSaturating(openLots, buy ? part.openBuyLots : part.openSellLots);
+                openLots = Money.addSaturating(openLots, buy ? part.openBuyLots() : part.openSellLots());
             }
         }
         openLots = moreLots > 0 ? Money.add(openLots, moreLots) : openLots + moreLots;
@@ -152,7 +152,7 @@ public final class RiskRules {
     /** Returns an account's limits in an instrument, falling back to its defaults; null if there are none. */
     private RiskLimits limits(final int account, final Instrument instrument) {
         final AccountPosition position = state.positions.get(account, instrument);
-        return position == null || position.limits == null ? details.limits(account) : position.limits;
+        return position == null || position.limits() == null ? details.limits(account) : position.limits();
     }
 
     private boolean hasLimits(final int account) {

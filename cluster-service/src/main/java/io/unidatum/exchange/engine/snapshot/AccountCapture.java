@@ -39,7 +39,7 @@ final class AccountCapture implements SnapshotCapture.Scan {
         next = state.accounts.firstRecord();
         end = state.accounts.endRecord();
         copied = new BitSet(AccountRecords.number(end));
-        time = state.time;
+        time = state.time();
     }
 
     @Override
@@ -93,14 +93,14 @@ final class AccountCapture implements SnapshotCapture.Scan {
     private void copyPositions(final int account) {
         for (AccountPosition position = state.details.firstPosition(account);
                 position != null;
-                position = position.next) {
+                position = position.next()) {
             key.set(state.accounts.id(account), position.instrument.id);
             if (position.hasPositionOrLimits()) {
                 protections.position(position);
             }
-            if (position.protection != null) {
-                makers.writeTerms(output, position.protection);
-                makers.writeFills(output, position.protection, time);
+            if (position.protection() != null) {
+                makers.writeTerms(output, position.protection());
+                makers.writeFills(output, position.protection(), time);
             }
         }
     }

@@ -143,25 +143,21 @@ final class AccountSnapshotReader {
         check(owner != NO_ACCOUNT && asset != null, "a balance refers to an unknown account or asset");
         state.accounts.addAvailable(owner, asset, balance.available() + balance.held());
         state.accounts.hold(owner, asset, balance.held());
-        asset.supply += balance.available() + balance.held();
+        asset.addToSupply(balance.available() + balance.held());
     }
 
     private void readRequest() {
         // Version 1 kept requests until the end of the second. Skip those that have already expired.
-        if (RequestWheel.tick(request.validUntil()) < RequestWheel.tick(state.time)) {
+        if (RequestWheel.tick(request.validUntil()) < RequestWheel.tick(state.time())) {
             return;
         }
         outcome.reset(request.time());
-        outcome.rejectReason = request.rejectReason();
-        outcome.orderStatus = request.orderStatus();
-        outcome.cancelReason = request.cancelReason();
-        outcome.orderId = request.orderId();
-        outcome.filledQuantity = request.filledQuantity();
-        outcome.leavesQuantity = request.leavesQuantity();
-        outcome.filledNotional = request.filledNotional();
-        outcome.fee = request.fee();
-        outcome.firstSequence = request.firstSequence();
-        outcome.lastSequence = request.lastSequence();
+        outcome.codes(request.rejectReason(), request.orderStatus(), request.cancelReason());
+        outcome.orderId(request.orderId());
+        outcome.leavesQuantity(request.leavesQuantity());
+        outcome.fills(request.filledQuantity(), request.filledNotional(), request.fee());
+        outcome.firstSequence(request.firstSequence());
+        outcome.lastSequence(request.lastSequence());
         final int record = state.requests.remember(
                 request.requestIdHigh(),
                 request.requestIdLow(),

@@ -31,7 +31,7 @@ final class FeeSnapshot {
         writeSchedule(output);
         final List<FirmVolume> volumes = FirmVolumes.all(state);
         volumes.forEach(volume -> writeFirm(output, volume));
-        volumes.forEach(volume -> writeDays(output, volume, state.time));
+        volumes.forEach(volume -> writeDays(output, volume, state.time()));
     }
 
     void writeSchedule(final SnapshotOutput output) {

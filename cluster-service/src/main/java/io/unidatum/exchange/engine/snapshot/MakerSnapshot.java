@@ -25,11 +25,11 @@ final class MakerSnapshot {
 
     void write(final SnapshotOutput output, final List<AccountPosition> positions) {
         final List<MakerProtection> protections = positions.stream()
-                .map(position -> position.protection)
+                .map(position -> position.protection())
                 .filter(Objects::nonNull)
                 .toList();
         protections.forEach(protection -> writeTerms(output, protection));
-        protections.forEach(protection -> writeFills(output, protection, state.time));
+        protections.forEach(protection -> writeFills(output, protection, state.time()));
     }
 
     void writeTerms(final SnapshotOutput output, final MakerProtection protection) {
@@ -39,7 +39,7 @@ final class MakerSnapshot {
                 .quantity(protection.quantity)
                 .windowNs(protection.windowNs)
                 .freezeNs(protection.freezeNs)
-                .frozenUntil(protection.frozenUntil)
+                .frozenUntil(protection.frozenUntil())
                 .instrumentId(protection.instrument.id);
         output.emit(MakerProtectionStateEncoder.BLOCK_LENGTH);
     }
@@ -47,14 +47,15 @@ final class MakerSnapshot {
     void read(final MakerProtectionStateDecoder terms) {
         SnapshotReader.check(terms.windowNs() > 0, "a maker's protection has no window");
         final AccountPosition position = position(terms.account(), terms.instrumentId());
-        position.protection = new MakerProtection(
-                position.account, position.instrument, terms.quantity(), terms.windowNs(), terms.freezeNs());
-        position.protection.frozenUntil = terms.frozenUntil();
+        position.protection(new MakerProtection(
+                position.account, position.instrument, terms.quantity(), terms.windowNs(), terms.freezeNs()));
+        position.protection().frozenUntil(terms.frozenUntil());
         state.positions.recount(position);
     }
 
     void read(final MakerFillStateDecoder fill) {
-        final MakerProtection protection = position(fill.account(), fill.instrumentId()).protection;
+        final MakerProtection protection =
+                position(fill.account(), fill.instrumentId()).protection();
         SnapshotReader.check(protection != null, "fills are counted for a maker without protection");
         protection.add(fill.slot(), fill.quantity());
     }

@@ -46,7 +46,7 @@ final class OrderCapture implements SnapshotCapture.Scan {
         next = state.orders.firstRecord();
         end = state.orders.endRecord();
         copied = new BitSet(OrderRecords.number(end));
-        firstNewId = state.nextOrderId;
+        firstNewId = state.nextOrderId();
     }
 
     @Override

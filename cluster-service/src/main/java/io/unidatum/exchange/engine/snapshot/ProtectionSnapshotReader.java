@@ -70,11 +70,11 @@ final class ProtectionSnapshotReader {
         check(account != NO_ACCOUNT, "a connection belongs to an unknown account");
         final WatchedConnection restored =
                 state.connections.open(account, connection.connectionId(), connection.clusterSessionId());
-        restored.sessionId = connection.sessionId();
-        restored.gracePeriodNs = connection.gracePeriodNs();
-        restored.deadline = connection.deadline();
+        restored.sessionId(connection.sessionId());
+        restored.gracePeriodNs(connection.gracePeriodNs());
+        restored.deadline(connection.deadline());
         if (restored.isLost()) {
-            state.deadlines.connections.set(restored, restored.deadline);
+            state.deadlines.connections.set(restored, restored.deadline());
         }
     }
 }

@@ -21,7 +21,7 @@ final class ProtectionSnapshotWriter {
     }
 
     void position(final AccountPosition value) {
-        final RiskLimits limits = value.limits;
+        final RiskLimits limits = value.limits();
         positionState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .account(state.accounts.id(value.account))
@@ -37,15 +37,15 @@ final class ProtectionSnapshotWriter {
     }
 
     void connections(final int account) {
-        for (WatchedConnection each = state.details.firstConnection(account); each != null; each = each.next) {
+        for (WatchedConnection each = state.details.firstConnection(account); each != null; each = each.next()) {
             connectionState
                     .wrapAndApplyHeader(output.buffer(), 0, output.header())
                     .account(state.accounts.id(account))
                     .connectionId(each.id)
-                    .sessionId(each.sessionId)
-                    .gracePeriodNs(each.gracePeriodNs)
-                    .deadline(each.deadline)
-                    .clusterSessionId(each.clusterSessionId);
+                    .sessionId(each.sessionId())
+                    .gracePeriodNs(each.gracePeriodNs())
+                    .deadline(each.deadline())
+                    .clusterSessionId(each.clusterSessionId());
             output.emit(OpenConnectionStateEncoder.BLOCK_LENGTH);
         }
     }

@@ -100,19 +100,18 @@ final class RegistrySnapshotReader {
                         instrument.protectionBand()),
                 state.orders,
                 settlement);
-        restored.publishedStatus = known(instrument.status());
+        restored.publishedStatus(known(instrument.status()));
         restored.status(
                 blockLength >= InstrumentStateDecoder.BLOCK_LENGTH
                         ? known(instrument.ownStatus())
-                        : restored.publishedStatus);
+                        : restored.publishedStatus());
         if (version > 0) {
             SnapshotReader.check(
                     blockLength >= InstrumentStateDecoder.ownStatusEncodingOffset(),
                     "an instrument's message is cut short");
             readRules(restored);
         }
-        restored.sequence = instrument.instrumentSequence();
-        restored.lastPrice = instrument.lastPrice();
+        restored.restoreHistory(instrument.instrumentSequence(), instrument.lastPrice());
     }
 
     private static InstrumentStatus known(final InstrumentStatus status) {
@@ -124,8 +123,8 @@ final class RegistrySnapshotReader {
 
     private void readRules(final Instrument restored) {
         restored.rules(
-                restored.maxOrderQuantity,
-                restored.protectionBand,
+                restored.maxOrderQuantity(),
+                restored.protectionBand(),
                 instrument.collar(),
                 instrument.haltDurationNs(),
                 instrument.auctionDurationNs());

@@ -58,16 +58,16 @@ final class RegistrySnapshotWriter {
                 .quoteAsset(value.quote.id)
                 .tickSize(value.tickSize)
                 .lotSize(value.lotSize)
-                .maxOrderQuantity(value.maxOrderQuantity)
-                .protectionBand(value.protectionBand)
-                .status(value.publishedStatus)
-                .ownStatus(value.status)
-                .instrumentSequence(value.sequence)
-                .lastPrice(value.lastPrice)
+                .maxOrderQuantity(value.maxOrderQuantity())
+                .protectionBand(value.protectionBand())
+                .status(value.publishedStatus())
+                .ownStatus(value.status())
+                .instrumentSequence(value.sequence())
+                .lastPrice(value.lastPrice())
                 .statusUntil(until == Deadlines.NEVER ? 0 : until)
-                .haltDurationNs(value.haltDurationNs)
-                .auctionDurationNs(value.auctionDurationNs)
-                .collar(value.collar);
+                .haltDurationNs(value.haltDurationNs())
+                .auctionDurationNs(value.auctionDurationNs())
+                .collar(value.collar());
         output.buffer()
                 .putBytes(
                         instrument.offset() + InstrumentStateEncoder.symbolEncodingOffset(),

@@ -71,7 +71,6 @@ final class RetentionSnapshotReader {
         name.readName(consumerState.buffer(), consumerState.offset() + ConsumerStateDecoder.consumerEncodingOffset());
         check(!retention.isFull() && retention.find(name) == null, "a consumer is listed twice, or there are too many");
         final JournalConsumer consumer = retention.add(name);
-        consumer.sequence = consumerState.sequence();
-        consumer.position = consumerState.position();
+        consumer.moveTo(consumerState.sequence(), consumerState.position());
     }
 }

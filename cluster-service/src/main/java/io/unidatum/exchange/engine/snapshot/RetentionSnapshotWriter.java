@@ -48,8 +48,8 @@ final class RetentionSnapshotWriter {
     private void consumer(final JournalConsumer consumer) {
         consumerState
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
-                .sequence(consumer.sequence)
-                .position(consumer.position);
+                .sequence(consumer.sequence())
+                .position(consumer.position());
         consumer.writeName(
                 consumerState.buffer(), consumerState.offset() + ConsumerStateEncoder.consumerEncodingOffset());
         output.emit(ConsumerStateEncoder.BLOCK_LENGTH);

@@ -60,17 +60,13 @@ final class SenderSnapshot {
     void read(final SenderOutcomeStateDecoder decoder) {
         final Sender sender = state.senders.get(decoder.epoch());
         check(sender != null && sender.isNew(decoder.number()), "an outcome is outside its sender's window");
-        outcome.orderId = decoder.orderId();
-        outcome.filledQuantity = decoder.filledQuantity();
-        outcome.leavesQuantity = decoder.leavesQuantity();
-        outcome.filledNotional = decoder.filledNotional();
-        outcome.fee = decoder.fee();
-        outcome.firstSequence = decoder.firstSequence();
-        outcome.lastSequence = decoder.lastSequence();
-        outcome.time = decoder.time();
-        outcome.rejectReason = decoder.rejectReason();
-        outcome.orderStatus = decoder.orderStatus();
-        outcome.cancelReason = decoder.cancelReason();
+        outcome.orderId(decoder.orderId());
+        outcome.leavesQuantity(decoder.leavesQuantity());
+        outcome.fills(decoder.filledQuantity(), decoder.filledNotional(), decoder.fee());
+        outcome.firstSequence(decoder.firstSequence());
+        outcome.lastSequence(decoder.lastSequence());
+        outcome.time(decoder.time());
+        outcome.codes(decoder.rejectReason(), decoder.orderStatus(), decoder.cancelReason());
         sender.remember(decoder.number(), outcome);
     }
 
@@ -82,7 +78,7 @@ final class SenderSnapshot {
                 .account(sender.identity.account())
                 .actor(sender.identity.actor())
                 .oldestNumber(sender.oldestNumber())
-                .lastUsed(sender.lastUsed)
+                .lastUsed(sender.lastUsed())
                 .window(sender.window)
                 .publicKey()
                 .w0(key.w0())
@@ -101,17 +97,17 @@ final class SenderSnapshot {
                         .wrapAndApplyHeader(output.buffer(), 0, output.header())
                         .epoch(sender.epoch)
                         .number(number)
-                        .orderId(outcome.orderId)
-                        .filledQuantity(outcome.filledQuantity)
-                        .leavesQuantity(outcome.leavesQuantity)
-                        .filledNotional(outcome.filledNotional)
-                        .fee(outcome.fee)
-                        .firstSequence(outcome.firstSequence)
-                        .lastSequence(outcome.lastSequence)
-                        .time(outcome.time)
-                        .rejectReason(outcome.rejectReason)
-                        .orderStatus(outcome.orderStatus)
-                        .cancelReason(outcome.cancelReason);
+                        .orderId(outcome.orderId())
+                        .filledQuantity(outcome.filledQuantity())
+                        .leavesQuantity(outcome.leavesQuantity())
+                        .filledNotional(outcome.filledNotional())
+                        .fee(outcome.fee())
+                        .firstSequence(outcome.firstSequence())
+                        .lastSequence(outcome.lastSequence())
+                        .time(outcome.time())
+                        .rejectReason(outcome.rejectReason())
+                        .orderStatus(outcome.orderStatus())
+                        .cancelReason(outcome.cancelReason());
                 output.emit(SenderOutcomeStateEncoder.BLOCK_LENGTH);
             }
         }

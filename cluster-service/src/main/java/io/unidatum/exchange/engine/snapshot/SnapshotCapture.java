@@ -47,7 +47,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
 
     public SnapshotCapture(final ExchangeState state, final SnapshotWriter writer, final KeyedSnapshotSink sink) {
         this.state = state;
-        time = state.time;
+        time = state.time();
         output = new SnapshotOutput(keyed(sink), writer.version());
         totals = new SnapshotTotals(state);
         registries = new RegistrySnapshotWriter(output);
@@ -117,8 +117,8 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
 
     @Override
     public void preserve(final KeySpendingLimit limit) {
-        if (limit.snapshotNumber != state.barrier.number) {
-            limit.snapshotNumber = state.barrier.number;
+        if (limit.snapshotNumber() != state.barrier.number()) {
+            limit.snapshotNumber(state.barrier.number());
             key.set(limit.apiKeyId, limit.asset.id);
             spending.writeLimit(output, limit);
         }
@@ -126,8 +126,8 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
 
     @Override
     public void preserve(final Sender sender) {
-        if (sender.snapshotNumber != state.barrier.number) {
-            sender.snapshotNumber = state.barrier.number;
+        if (sender.snapshotNumber() != state.barrier.number()) {
+            sender.snapshotNumber(state.barrier.number());
             senders.copy(output, sender, key);
         }
     }

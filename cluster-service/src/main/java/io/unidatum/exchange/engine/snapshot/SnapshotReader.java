@@ -186,13 +186,13 @@ public final class SnapshotReader {
                 snapshotHeader.encodingVersion() >= JournalFramer.FIRST_ENCODING_VERSION
                         && snapshotHeader.encodingVersion() <= JournalFramer.LAST_ENCODING_VERSION,
                 "this build does not know the events' version " + snapshotHeader.encodingVersion());
-        state.encodingVersion = snapshotHeader.encodingVersion();
-        state.initialised = snapshotHeader.initialised() == BooleanType.TRUE;
-        state.time = snapshotHeader.time();
-        state.nextOrderId = snapshotHeader.nextOrderId();
-        state.nextTradeId = snapshotHeader.nextTradeId();
+        state.encodingVersion(snapshotHeader.encodingVersion());
+        state.initialised(snapshotHeader.initialised() == BooleanType.TRUE);
+        state.time(snapshotHeader.time());
+        state.nextOrderId(snapshotHeader.nextOrderId());
+        state.nextTradeId(snapshotHeader.nextTradeId());
         state.clusterName.read(buffer, snapshotHeader.offset() + SnapshotHeaderDecoder.clusterNameEncodingOffset());
-        state.requests.expire(state.time);
+        state.requests.expire(state.time());
         framer.restore(snapshotHeader.lastSequence(), snapshotHeader.chainHash(), snapshotHeader.journalPosition());
     }
 

@@ -22,7 +22,7 @@ final class SnapshotTotals {
         missingHolds = new long[EngineLimits.MAX_ASSETS];
         missingOrders = state.openOrders.size();
         for (final Asset asset : state.assets.sorted()) {
-            missingSupply[asset.slot] = asset.supply;
+            missingSupply[asset.slot] = asset.supply();
         }
     }
 

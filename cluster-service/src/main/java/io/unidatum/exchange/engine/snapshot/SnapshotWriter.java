@@ -94,7 +94,7 @@ public final class SnapshotWriter {
         positions.stream().filter(AccountPosition::hasPositionOrLimits).forEach(protections::position);
         Arrays.stream(allAccounts).forEach(protections::connections);
         if (output.version() >= 3) {
-            new WithdrawalSnapshotWriter(state, output).withdrawals(state.withdrawals, state.time);
+            new WithdrawalSnapshotWriter(state, output).withdrawals(state.withdrawals, state.time());
             new RetentionSnapshotWriter(output).write(state.retention);
         }
         new SpendingSnapshot(state).write(output, allAccounts);
@@ -130,21 +130,21 @@ public final class SnapshotWriter {
         if (state.hasOrderLists()) {
             return WITH_LISTS_AND_LIMITS;
         }
-        return state.hasApiKeyTerms() ? WITH_KEY_TERMS : Math.min(state.encodingVersion, WITH_KEY_TERMS - 1);
+        return state.hasApiKeyTerms() ? WITH_KEY_TERMS : Math.min(state.encodingVersion(), WITH_KEY_TERMS - 1);
     }
 
     private void writeHeader(final SnapshotOutput output) {
         final SnapshotHeaderEncoder encoder = new SnapshotHeaderEncoder();
         encoder.wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .snapshotVersion(output.version())
-                .encodingVersion(state.encodingVersion)
-                .initialised(state.initialised ? BooleanType.TRUE : BooleanType.FALSE)
+                .encodingVersion(state.encodingVersion())
+                .initialised(state.initialised() ? BooleanType.TRUE : BooleanType.FALSE)
                 .lastSequence(framer.lastSequence())
                 .chainHash(framer.chainHash())
                 .journalPosition(framer.position())
-                .time(state.time)
-                .nextOrderId(state.nextOrderId)
-                .nextTradeId(state.nextTradeId);
+                .time(state.time())
+                .nextOrderId(state.nextOrderId())
+                .nextTradeId(state.nextTradeId());
         state.clusterName.write(output.buffer(), encoder.offset() + SnapshotHeaderEncoder.clusterNameEncodingOffset());
         output.emit(SnapshotHeaderEncoder.BLOCK_LENGTH);
     }

@@ -35,12 +35,12 @@ final class SpendingSnapshot {
     void writeLimit(final SnapshotOutput output, final KeySpendingLimit spendingLimit) {
         limits.wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .apiKeyId(spendingLimit.apiKeyId)
-                .amount(spendingLimit.amount)
-                .spent(spendingLimit.spent)
-                .reserved(spendingLimit.reserved)
-                .resetTime(spendingLimit.resetTime)
+                .amount(spendingLimit.amount())
+                .spent(spendingLimit.spent())
+                .reserved(spendingLimit.reserved())
+                .resetTime(spendingLimit.resetTime())
                 .assetId(spendingLimit.asset.id)
-                .period(spendingLimit.period);
+                .period(spendingLimit.period());
         output.emit(SpendingLimitStateEncoder.BLOCK_LENGTH);
     }
 
@@ -68,12 +68,7 @@ final class SpendingSnapshot {
         SnapshotReader.check(key != null && asset != null, "a spending limit refers to an unknown key or asset");
         final KeySpendingLimit spendingLimit =
                 state.spendingLimits.create(state.accounts.get(key.account()), key.id(), asset);
-        spendingLimit.amount = limit.amount();
-        spendingLimit.period = limit.period();
-        spendingLimit.spent = limit.spent();
-        spendingLimit.resetTime = limit.resetTime();
-        spendingLimit.reserved = limit.reserved();
-        spendingLimit.announcedReserved = limit.reserved();
+        spendingLimit.restore(limit.amount(), limit.period(), limit.spent(), limit.resetTime(), limit.reserved());
     }
 
     void readOrder(final DirectBuffer buffer, final int block, final int blockLength, final int version) {

@@ -111,7 +111,7 @@ public final class StateExtractor {
         if (query.has(Detail.VOLUME) && state.details.volume(account) != null) {
             final FeeSnapshot fees = new FeeSnapshot(state);
             fees.writeFirm(output, state.details.volume(account));
-            fees.writeDays(output, state.details.volume(account), state.time);
+            fees.writeDays(output, state.details.volume(account), state.time());
         }
     }
 
@@ -123,7 +123,7 @@ public final class StateExtractor {
     private void writePositions(final int account) {
         for (AccountPosition position = state.details.firstPosition(account);
                 position != null;
-                position = position.next) {
+                position = position.next()) {
             if (position.hasPositionOrLimits()) {
                 protections.position(position);
             }

@@ -55,7 +55,7 @@ final class WithdrawalSnapshotReader {
             }
             case WithdrawalCounterStateDecoder.TEMPLATE_ID -> {
                 counter.wrap(buffer, block, blockLength, version);
-                state.withdrawals.nextId = counter.nextWithdrawalId();
+                state.withdrawals.nextId(counter.nextWithdrawalId());
             }
             case OpenWithdrawalStateDecoder.TEMPLATE_ID -> {
                 open.wrap(buffer, block, blockLength, version);
@@ -63,17 +63,17 @@ final class WithdrawalSnapshotReader {
             }
             default -> {
                 day.wrap(buffer, block, blockLength, version);
-                check(day.day() == WithdrawalDays.dayOf(state.time), "a day's withdrawals belong to another day");
+                check(day.day() == WithdrawalDays.dayOf(state.time()), "a day's withdrawals belong to another day");
                 account(day.account());
                 asset(day.assetId());
-                state.withdrawals.days.set(day.account(), day.assetId(), day.amount(), state.time);
+                state.withdrawals.days.set(day.account(), day.assetId(), day.amount(), state.time());
             }
         }
     }
 
     private void readOpen(final DirectBuffer buffer) {
         check(
-                open.withdrawalId() < state.withdrawals.nextId && state.withdrawals.get(open.withdrawalId()) == null,
+                open.withdrawalId() < state.withdrawals.nextId() && state.withdrawals.get(open.withdrawalId()) == null,
                 "a withdrawal's id is out of range or not unique");
         final FixedText address =
                 new FixedText().read(buffer, open.offset() + OpenWithdrawalStateDecoder.addressEncodingOffset());

@@ -33,7 +33,7 @@ final class WithdrawalSnapshotWriter {
 
     void rulesAndCounter(final Withdrawals withdrawals) {
         withdrawals.rules().forEach(this::rules);
-        counterState.wrapAndApplyHeader(output.buffer(), 0, output.header()).nextWithdrawalId(withdrawals.nextId);
+        counterState.wrapAndApplyHeader(output.buffer(), 0, output.header()).nextWithdrawalId(withdrawals.nextId());
         output.emit(WithdrawalCounterStateEncoder.BLOCK_LENGTH);
     }
 

@@ -8,20 +8,11 @@ public final class AccountPosition {
     public final Instrument instrument;
     public final Position position = new Position();
 
-    /** The limits for this instrument; null if the account's defaults apply. */
-    public RiskLimits limits;
-
-    /** Open quantity of all buy orders, kept only while the account is subject to limits. */
-    public long openBuyLots;
-
-    /** Open quantity of all sell orders, kept only while the account is subject to limits. */
-    public long openSellLots;
-
-    /** The open orders of the last mass quote; null if there has been none. */
-    public Quotes quotes;
-
-    /** The market-maker protection; null if it is off. */
-    public MakerProtection protection;
+    private RiskLimits limits;
+    private long openBuyLots;
+    private long openSellLots;
+    private Quotes quotes;
+    private MakerProtection protection;
 
     /** Whether it counts against the exchange's capacity; see {@link AccountPositions#recount}. */
     boolean isCounted;
@@ -32,11 +23,52 @@ public final class AccountPosition {
     /** Neighbours in the list that starts at {@link AccountDetails#firstPosition}. */
     AccountPosition previous;
 
-    public AccountPosition next;
+    private AccountPosition next;
 
     AccountPosition(final int account, final Instrument instrument) {
         this.account = account;
         this.instrument = instrument;
+    }
+
+    /** The limits for this instrument; null if the account's defaults apply. */
+    public RiskLimits limits() {
+        return limits;
+    }
+
+    public void limits(final RiskLimits value) {
+        limits = value;
+    }
+
+    /** Open quantity of all buy orders, kept only while the account is subject to limits. */
+    public long openBuyLots() {
+        return openBuyLots;
+    }
+
+    /** Open quantity of all sell orders, kept only while the account is subject to limits. */
+    public long openSellLots() {
+        return openSellLots;
+    }
+
+    /** The open orders of the last mass quote; null if there has been none. */
+    public Quotes quotes() {
+        return quotes;
+    }
+
+    /** The market-maker protection; null if it is off. */
+    public MakerProtection protection() {
+        return protection;
+    }
+
+    public void protection(final MakerProtection value) {
+        protection = value;
+    }
+
+    public AccountPosition next() {
+        return next;
+    }
+
+    void next(final AccountPosition value) {
+        next = value;
     }
 
     /** Whether this position can be omitted from snapshots. */
@@ -54,6 +86,14 @@ public final class AccountPosition {
             quotes = new Quotes();
         }
         return quotes;
+    }
+
+    void addOpenLots(final boolean isBuy, final long change) {
+        if (isBuy) {
+            openBuyLots += change;
+        } else {
+            openSellLots += change;
+        }
     }
 
     /** Whether any open order is counted or listed here. */

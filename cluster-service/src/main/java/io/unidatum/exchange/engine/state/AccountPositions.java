@@ -86,7 +86,7 @@ public final class AccountPositions {
 
     void removeQuote(final int order) {
         final AccountPosition position = of(order);
-        position.quotes.remove(order);
+        position.quotes().remove(order);
         recount(position);
     }
 
@@ -104,21 +104,21 @@ public final class AccountPositions {
     }
 
     private void link(final AccountPosition position) {
-        position.next = details.firstPosition(position.account);
-        if (position.next != null) {
-            position.next.previous = position;
+        position.next(details.firstPosition(position.account));
+        if (position.next() != null) {
+            position.next().previous = position;
         }
         details.firstPosition(position.account, position);
     }
 
     private void unlink(final AccountPosition position) {
         if (position.previous == null) {
-            details.firstPosition(position.account, position.next);
+            details.firstPosition(position.account, position.next());
         } else {
-            position.previous.next = position.next;
+            position.previous.next(position.next());
         }
-        if (position.next != null) {
-            position.next.previous = position.previous;
+        if (position.next() != null) {
+            position.next().previous = position.previous;
         }
     }
 

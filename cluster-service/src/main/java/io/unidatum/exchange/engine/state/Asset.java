@@ -7,12 +7,21 @@ public final class Asset {
     public final long name;
 
     public final int slot;
-    /** The total balance of all accounts in this asset. It fits into 63 bits, so no single balance can overflow. */
-    public long supply;
+    private long supply;
 
     Asset(final int id, final long name, final int slot) {
         this.id = id;
         this.name = name;
         this.slot = slot;
+    }
+
+    /** The total balance of all accounts in this asset. It fits into 63 bits, so no single balance can overflow. */
+    public long supply() {
+        return supply;
+    }
+
+    /** Notes that funds have entered the exchange or, if the amount is negative, left it. */
+    public void addToSupply(final long amount) {
+        supply += amount;
     }
 }

@@ -149,8 +149,8 @@ public final class CapacityRules {
         // Allow at least one daily total per balance, so that all balances can be withdrawn on the same day.
         final long maxTotals = Math.max(limits.balances(), Resource.WITHDRAWALS.maximum());
         if (state.hasCapacityLimits()
-                && days.amount(account, asset, state.time) == 0
-                && days.amounts(state.time).size() >= maxTotals) {
+                && days.amount(account, asset, state.time()) == 0
+                && days.amounts(state.time()).size() >= maxTotals) {
             return RejectReason.WITHDRAWAL_CAPACITY;
         }
         return check(Resource.WITHDRAWALS, account, 1);

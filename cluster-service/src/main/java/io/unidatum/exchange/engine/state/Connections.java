@@ -32,7 +32,7 @@ public final class Connections {
     public WatchedConnection get(final int account, final long id) {
         WatchedConnection connection = details.firstConnection(account);
         while (connection != null && connection.id != id) {
-            connection = connection.next;
+            connection = connection.next();
         }
         return connection;
     }
@@ -42,8 +42,8 @@ public final class Connections {
         final WatchedConnection connection =
                 id == 0 || orders.has(order, OrderFlag.KEEP_ON_DISCONNECT) ? null : get(orders.account(order), id);
         orders.extras.connectionId(order, connection == null ? 0 : id);
-        if (connection != null && orders.id(order) < connection.lowestOrderId) {
-            connection.lowestOrderId = orders.id(order);
+        if (connection != null && orders.id(order) < connection.lowestOrderId()) {
+            connection.lowestOrderId(orders.id(order));
         }
     }
 
@@ -56,7 +56,7 @@ public final class Connections {
         int count = 0;
         for (WatchedConnection connection = details.firstConnection(account);
                 connection != null;
-                connection = connection.next) {
+                connection = connection.next()) {
             count++;
         }
         return count;
@@ -69,13 +69,13 @@ public final class Connections {
         WatchedConnection after = details.firstConnection(account);
         while (after != null && Long.compareUnsigned(after.id, id) < 0) {
             before = after;
-            after = after.next;
+            after = after.next();
         }
-        opened.next = after;
+        opened.next(after);
         if (before == null) {
             details.firstConnection(account, opened);
         } else {
-            before.next = opened;
+            before.next(opened);
         }
         attach(opened, clusterSessionId);
         size++;
@@ -90,13 +90,13 @@ public final class Connections {
     public void close(final WatchedConnection connection) {
         final int account = connection.account;
         if (details.firstConnection(account) == connection) {
-            details.firstConnection(account, connection.next);
+            details.firstConnection(account, connection.next());
         } else {
             WatchedConnection before = details.firstConnection(account);
-            while (before.next != connection) {
-                before = before.next;
+            while (before.next() != connection) {
+                before = before.next();
             }
-            before.next = connection.next;
+            before.next(connection.next());
         }
         detach(connection);
         size--;
@@ -109,7 +109,7 @@ public final class Connections {
     }
 
     private void attach(final WatchedConnection connection, final long clusterSessionId) {
-        connection.clusterSessionId = clusterSessionId;
+        connection.clusterSessionId(clusterSessionId);
         TreeSet<WatchedConnection> connections = bySession.get(clusterSessionId);
         if (connections == null) {
             connections = new TreeSet<>(BY_ACCOUNT_AND_ID);
@@ -119,10 +119,10 @@ public final class Connections {
     }
 
     private void detach(final WatchedConnection connection) {
-        final TreeSet<WatchedConnection> connections = bySession.get(connection.clusterSessionId);
+        final TreeSet<WatchedConnection> connections = bySession.get(connection.clusterSessionId());
         connections.remove(connection);
         if (connections.isEmpty()) {
-            bySession.remove(connection.clusterSessionId);
+            bySession.remove(connection.clusterSessionId());
         }
     }
 }

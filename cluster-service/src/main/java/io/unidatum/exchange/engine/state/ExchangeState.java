@@ -45,23 +45,65 @@ public final class ExchangeState extends VersionGates {
     public final KeyedHash hashing;
     public final RequestStore requests;
 
-    /** Tells the host that a long command advances; see {@code Progress}. Not part of the replicated state. */
-    public Runnable onProgress = () -> {};
+    private Runnable onProgress = () -> {};
 
-    public boolean initialised;
-    public long time;
-    /** Incremented for each executed command and each run of scheduled actions. Not stored in snapshots. */
-    public long commandNumber;
-
-    public long nextOrderId = 1;
-    public long nextTradeId = 1;
-
+    private boolean initialised;
+    private long time;
+    private long commandNumber;
+    private long nextOrderId = 1;
+    private long nextTradeId = 1;
     private int feeAccount;
 
     public ExchangeState(final int maxRememberedRequests, final long hashKey) {
         hashing = new KeyedHash(hashKey);
         openOrders = new OpenOrders(orders, accounts, hashing, accountOrders, positions, openQuantities, barrier);
         requests = new RequestStore(maxRememberedRequests, hashing, barrier);
+    }
+
+    /** Tells the host that a long command advances; see {@code Progress}. Not part of the replicated state. */
+    public Runnable onProgress() {
+        return onProgress;
+    }
+
+    public void onProgress(final Runnable value) {
+        onProgress = value;
+    }
+
+    public boolean initialised() {
+        return initialised;
+    }
+
+    public void initialised(final boolean value) {
+        initialised = value;
+    }
+
+    public long time() {
+        return time;
+    }
+
+    public void time(final long value) {
+        time = value;
+    }
+
+    /** Incremented for each executed command and each run of scheduled actions. Not stored in snapshots. */
+    public long commandNumber() {
+        return commandNumber;
+    }
+
+    public long nextOrderId() {
+        return nextOrderId;
+    }
+
+    public void nextOrderId(final long value) {
+        nextOrderId = value;
+    }
+
+    public long nextTradeId() {
+        return nextTradeId;
+    }
+
+    public void nextTradeId(final long value) {
+        nextTradeId = value;
     }
 
     /** The account that receives every fee. It exists from the genesis on. */
@@ -75,5 +117,24 @@ public final class ExchangeState extends VersionGates {
     /** The most resting orders that an order may look at before it trades. */
     public long maxOrdersSearched() {
         return boundsBookSearches() ? ProtocolLimits.MAX_ORDERS_SEARCHED : Long.MAX_VALUE;
+    }
+
+    /** Begins a command, or a run of scheduled actions. */
+    public void countCommand() {
+        commandNumber++;
+    }
+
+    public long takeOrderId() {
+        return nextOrderId++;
+    }
+
+    public long takeTradeId() {
+        return nextTradeId++;
+    }
+
+    /** Makes sure that the next order and the next trade get at least these ids. */
+    public void raiseNextIds(final long orderId, final long tradeId) {
+        nextOrderId = Math.max(nextOrderId, orderId);
+        nextTradeId = Math.max(nextTradeId, tradeId);
     }
 }

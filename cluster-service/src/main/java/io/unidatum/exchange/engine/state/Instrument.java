@@ -45,44 +45,29 @@ public final class Instrument implements Timed {
     private final long minTickLots;
 
     public final IndexedBook book;
-    public long sequence;
-    /** The last trade price; 0 if the instrument has never traded. */
-    public long lastPrice;
-
-    public long maxOrderQuantity;
-    /** The price protection band of market orders, in parts per million. */
-    public int protectionBand;
-    /** The price collar in parts per million of the last price; 0 if there is none. */
-    public int collar;
-    /** The duration of a halt caused by the collar; 0 means until an operator ends it. */
-    public long haltDurationNs;
-    /** The duration of the auction after a timed halt; 0 if there is none. */
-    public long auctionDurationNs;
-
-    public InstrumentStatus status = InstrumentStatus.OPEN;
-    /** The status that the journal's readers were last told; see {@code MarketStatus}. */
-    public InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
-    /** Whether the instrument is not OPEN, has a price collar or is closed. If not, orders skip those checks. */
-    public boolean isRestricted;
+    private long sequence;
+    private long lastPrice;
+    private long maxOrderQuantity;
+    private int protectionBand;
+    private int collar;
+    private long haltDurationNs;
+    private long auctionDurationNs;
+    private InstrumentStatus status = InstrumentStatus.OPEN;
+    private InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
+    private boolean isRestricted;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
-    public long collarReference;
+    private long collarReference;
 
-    public long collarCommand;
+    private long collarCommand;
 
     public final TriggerBook triggers;
     public final Expiries expiries;
-    /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
-    public long lowestTraded = Long.MAX_VALUE;
-
-    public long highestTraded;
-    /** Whether this instrument is queued to have its triggered orders executed; see {@code TriggerCascade}. */
-    public boolean inCascade;
-
-    public Instrument nextInCascade;
-
+    private long lowestTraded = Long.MAX_VALUE;
+    private long highestTraded;
+    private boolean inCascade;
+    private Instrument nextInCascade;
     private final OrderRecords orders;
-
     private Purge purge;
     private boolean isClosedByPurge;
     private long restoredOrders;
@@ -114,6 +99,83 @@ public final class Instrument implements Timed {
         book = new IndexedBook(orders, listener, pools);
         triggers = new TriggerBook(orders);
         expiries = new Expiries(orders);
+    }
+
+    public long sequence() {
+        return sequence;
+    }
+
+    /** The last trade price; 0 if the instrument has never traded. */
+    public long lastPrice() {
+        return lastPrice;
+    }
+
+    public long maxOrderQuantity() {
+        return maxOrderQuantity;
+    }
+
+    /** The price protection band of market orders, in parts per million. */
+    public int protectionBand() {
+        return protectionBand;
+    }
+
+    /** The price collar in parts per million of the last price; 0 if there is none. */
+    public int collar() {
+        return collar;
+    }
+
+    /** The duration of a halt caused by the collar; 0 means until an operator ends it. */
+    public long haltDurationNs() {
+        return haltDurationNs;
+    }
+
+    /** The duration of the auction after a timed halt; 0 if there is none. */
+    public long auctionDurationNs() {
+        return auctionDurationNs;
+    }
+
+    public InstrumentStatus status() {
+        return status;
+    }
+
+    /** The status that the journal's readers were last told; see {@code MarketStatus}. */
+    public InstrumentStatus publishedStatus() {
+        return publishedStatus;
+    }
+
+    public void publishedStatus(final InstrumentStatus value) {
+        publishedStatus = value;
+    }
+
+    /** Whether the instrument is not OPEN, has a price collar or is closed. If not, orders skip those checks. */
+    public boolean isRestricted() {
+        return isRestricted;
+    }
+
+    /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
+    public long lowestTraded() {
+        return lowestTraded;
+    }
+
+    public long highestTraded() {
+        return highestTraded;
+    }
+
+    /** Whether this instrument is queued to have its triggered orders executed; see {@code TriggerCascade}. */
+    public boolean inCascade() {
+        return inCascade;
+    }
+
+    public void inCascade(final boolean value) {
+        inCascade = value;
+    }
+
+    public Instrument nextInCascade() {
+        return nextInCascade;
+    }
+
+    public void nextInCascade(final Instrument value) {
+        nextInCascade = value;
     }
 
     @Override
@@ -218,6 +280,27 @@ public final class Instrument implements Timed {
         lastPrice = price(ticks);
         lowestTraded = Math.min(lowestTraded, ticks);
         highestTraded = Math.max(highestTraded, ticks);
+    }
+
+    /** Ends an execution, once its range of prices has been used. */
+    public void forgetTraded() {
+        lowestTraded = Long.MAX_VALUE;
+        highestTraded = 0;
+    }
+
+    /** Returns the collar's reference price, which is the last price when a command first asks for it. */
+    public long collarReference(final long commandNumber) {
+        if (collarCommand != commandNumber) {
+            collarCommand = commandNumber;
+            collarReference = lastPrice;
+        }
+        return collarReference;
+    }
+
+    /** Sets the sequence of the last event and the last price from a snapshot. */
+    public void restoreHistory(final long lastSequence, final long price) {
+        sequence = lastSequence;
+        lastPrice = price;
     }
 
     /** The asset that orders of a side hold, by the ordinal of their {@link BookSide}. */

@@ -32,7 +32,7 @@ public final class InstrumentRegistry {
     /** The last price of one asset in another; 0 if there is no such instrument, or it has never traded. */
     public long lastPrice(final int baseAsset, final int quoteAsset) {
         final Instrument instrument = byAssets.get(key(baseAsset, quoteAsset));
-        return instrument == null ? 0 : instrument.lastPrice;
+        return instrument == null ? 0 : instrument.lastPrice();
     }
 
     public int size() {

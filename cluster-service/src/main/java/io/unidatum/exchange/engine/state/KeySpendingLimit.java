@@ -17,29 +17,19 @@ public final class KeySpendingLimit {
 
     public final Asset asset;
 
-    public long amount;
-    public SpendingPeriod period = SpendingPeriod.TOTAL;
-
-    /** The amount spent in the period that ends at {@link #resetTime}. */
-    public long spent;
-
-    public long resetTime;
-
-    /** The total hold of the open orders charged to this limit. */
-    public long reserved;
+    private long amount;
+    private SpendingPeriod period = SpendingPeriod.TOTAL;
+    private long spent;
+    private long resetTime;
+    private long reserved;
 
     /** The reserved amount in the last event; -1 forces a new event. */
-    public long announcedReserved;
+    long announcedReserved;
 
     /** Whether this limit is in the list of those modified by the current command. */
     boolean isTouched;
 
-    /**
-     * The number of the latest snapshot that no longer needs to copy this limit, either because it already has or
-     * because it began before the limit existed; see {@link SnapshotBarrier#number}.
-     */
-    public int snapshotNumber;
-
+    private int snapshotNumber;
     private final SpendingLimitRegistry registry;
 
     KeySpendingLimit(
@@ -53,6 +43,40 @@ public final class KeySpendingLimit {
         this.apiKeyId = apiKeyId;
         this.account = account;
         this.asset = asset;
+    }
+
+    public long amount() {
+        return amount;
+    }
+
+    public SpendingPeriod period() {
+        return period;
+    }
+
+    /** The amount spent in the period that ends at {@link #resetTime}. */
+    public long spent() {
+        return spent;
+    }
+
+    public long resetTime() {
+        return resetTime;
+    }
+
+    /** The total hold of the open orders charged to this limit. */
+    public long reserved() {
+        return reserved;
+    }
+
+    /**
+     * The number of the latest snapshot that no longer needs to copy this limit, either because it already has or
+     * because it began before the limit existed; see {@link SnapshotBarrier#number}.
+     */
+    public int snapshotNumber() {
+        return snapshotNumber;
+    }
+
+    public void snapshotNumber(final int value) {
+        snapshotNumber = value;
     }
 
     /** Whether a limit allows an additional amount. Null stands for no limit, and a decrease is always allowed. */
@@ -85,6 +109,21 @@ public final class KeySpendingLimit {
         amount = newAmount;
         period = newPeriod;
         spend(0, now);
+    }
+
+    /** Sets the terms and usage that a snapshot has. */
+    public void restore(
+            final long newAmount,
+            final SpendingPeriod newPeriod,
+            final long newSpent,
+            final long newResetTime,
+            final long newReserved) {
+        amount = newAmount;
+        period = newPeriod;
+        spent = newSpent;
+        resetTime = newResetTime;
+        reserved = newReserved;
+        announcedReserved = newReserved;
     }
 
     private long spentAt(final long now) {

@@ -17,11 +17,8 @@ public final class MakerProtection extends RollingSum {
     /** The duration of a freeze; 0 means until the protection is set again. */
     public final long freezeNs;
 
-    /** The cluster time until which quotes are rejected; 0 if the protection has never fired. */
-    public long frozenUntil;
-
-    /** Whether the protection will fire once the current order has been matched. */
-    public boolean isDue;
+    private long frozenUntil;
+    private boolean isDue;
 
     public MakerProtection(
             final int account,
@@ -37,9 +34,27 @@ public final class MakerProtection extends RollingSum {
         this.freezeNs = freezeNs;
     }
 
+    /** The cluster time until which quotes are rejected; 0 if the protection has never fired. */
+    public long frozenUntil() {
+        return frozenUntil;
+    }
+
+    public void frozenUntil(final long value) {
+        frozenUntil = value;
+    }
+
+    /** Whether the protection will fire once the current order has been matched. */
+    public boolean isDue() {
+        return isDue;
+    }
+
+    public void isDue(final boolean value) {
+        isDue = value;
+    }
+
     /** Whether quotes are currently rejected for a position, which may be null. */
     public static boolean isFrozen(final AccountPosition position, final long now) {
-        return position != null && position.protection != null && now < position.protection.frozenUntil;
+        return position != null && position.protection() != null && now < position.protection().frozenUntil;
     }
 
     public long slot(final long time) {

@@ -62,11 +62,7 @@ public final class OpenQuantities {
         }
         extras.countedLots(order, lots);
         final AccountPosition position = positions.of(order);
-        if (orders.isBuy(order)) {
-            position.openBuyLots += change;
-        } else {
-            position.openSellLots += change;
-        }
+        position.addOpenLots(orders.isBuy(order), change);
         positions.recount(position);
     }
 }

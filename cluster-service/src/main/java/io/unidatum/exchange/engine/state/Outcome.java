@@ -13,20 +13,91 @@ public final class Outcome {
     /** Set only by TestOrder, whose outcome is not stored. */
     public final TestedTerms tested = new TestedTerms();
 
-    public int rejectReason;
-    public short orderStatus;
-    public short cancelReason;
-    public long orderId;
-    public long filledQuantity;
-    public long leavesQuantity;
-    public long filledNotional;
-    public long fee;
-    public long firstSequence;
-    public long lastSequence;
-    public long time;
+    private int rejectReason;
+    private short orderStatus;
+    private short cancelReason;
+    private long orderId;
+    private long filledQuantity;
+    private long leavesQuantity;
+    private long filledNotional;
+    private long fee;
+    private long firstSequence;
+    private long lastSequence;
+    private long time;
+    private boolean isReplayed;
+
+    public int rejectReason() {
+        return rejectReason;
+    }
+
+    public void rejectReason(final int value) {
+        rejectReason = value;
+    }
+
+    public short orderStatus() {
+        return orderStatus;
+    }
+
+    public short cancelReason() {
+        return cancelReason;
+    }
+
+    public long orderId() {
+        return orderId;
+    }
+
+    public void orderId(final long value) {
+        orderId = value;
+    }
+
+    public long filledQuantity() {
+        return filledQuantity;
+    }
+
+    public long leavesQuantity() {
+        return leavesQuantity;
+    }
+
+    public void leavesQuantity(final long value) {
+        leavesQuantity = value;
+    }
+
+    public long filledNotional() {
+        return filledNotional;
+    }
+
+    public long fee() {
+        return fee;
+    }
+
+    public long firstSequence() {
+        return firstSequence;
+    }
+
+    public void firstSequence(final long value) {
+        firstSequence = value;
+    }
+
+    public long lastSequence() {
+        return lastSequence;
+    }
+
+    public void lastSequence(final long value) {
+        lastSequence = value;
+    }
+
+    public long time() {
+        return time;
+    }
+
+    public void time(final long value) {
+        time = value;
+    }
 
     /** Whether this is the stored outcome of an earlier copy of the command. */
-    public boolean isReplayed;
+    public boolean isReplayed() {
+        return isReplayed;
+    }
 
     /** Clears the result of the previous command. */
     public void reset(final long now) {
@@ -48,6 +119,24 @@ public final class Outcome {
         rejectReason = reason.value();
     }
 
+    /** Sets the encoded values of a stored outcome's three enums. */
+    public void codes(final int reason, final short status, final short reasonOfCancel) {
+        rejectReason = reason;
+        orderStatus = status;
+        cancelReason = reasonOfCancel;
+    }
+
+    /** Sets the totals of an order's fills. */
+    public void fills(final long quantity, final long notional, final long netFee) {
+        filledQuantity = quantity;
+        filledNotional = notional;
+        fee = netFee;
+    }
+
+    public void markReplayed() {
+        isReplayed = true;
+    }
+
     /** Copies the state of an open or filled order. */
     public void order(
             final OrderRecords orders, final int order, final Instrument instrument, final OrderStatus status) {
@@ -55,11 +144,9 @@ public final class Outcome {
         orderId = orders.id(order);
         leavesQuantity = instrument.quantity(orders.leaves(order));
         if (orders.hasExtras(order)) {
-            fills(orders.extras, order, instrument);
+            copyFills(orders.extras, order, instrument);
         } else {
-            filledQuantity = 0;
-            filledNotional = 0;
-            fee = 0;
+            fills(0, 0, 0);
         }
     }
 
@@ -90,9 +177,7 @@ public final class Outcome {
         cancelReason = reason.value();
     }
 
-    private void fills(final OrderExtras extras, final int order, final Instrument instrument) {
-        filledQuantity = instrument.quantity(extras.filledLots(order));
-        filledNotional = extras.filledNotional(order);
-        fee = extras.netFee(order);
+    private void copyFills(final OrderExtras extras, final int order, final Instrument instrument) {
+        fills(instrument.quantity(extras.filledLots(order)), extras.filledNotional(order), extras.netFee(order));
     }
 }

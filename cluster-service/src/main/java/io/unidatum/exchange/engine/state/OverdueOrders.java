@@ -11,9 +11,7 @@ import io.unidatum.exchange.sbe.common.CancelReason;
  * overdue follows from the deadlines and the time, so neither the order nor a snapshot records it.
  */
 public final class OverdueOrders {
-    /** The most open orders that are searched for overdue ones before each command of their account. */
-    public int searchLimit = EngineLimits.OVERDUE_SEARCH_LIMIT;
-
+    private int searchLimit = EngineLimits.OVERDUE_SEARCH_LIMIT;
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OrderExtras extras;
@@ -31,9 +29,18 @@ public final class OverdueOrders {
         this.accounts = state.accounts;
     }
 
+    /** The most open orders that are searched for overdue ones before each command of their account. */
+    public int searchLimit() {
+        return searchLimit;
+    }
+
+    public void searchLimit(final int value) {
+        searchLimit = value;
+    }
+
     /** Notes whether anything is due. Call this whenever the time has advanced, before the due actions run. */
     public void refresh() {
-        hasBacklog = state.deadlines.next() <= state.time || !state.purges.isEmpty();
+        hasBacklog = state.deadlines.next() <= state.time() || !state.purges.isEmpty();
     }
 
     /** Whether any order may be overdue. This is all that trading pays for while none is. */
@@ -43,7 +50,7 @@ public final class OverdueOrders {
 
     /** Returns the reason for which an order is overdue, or null if it is not. */
     public CancelReason reason(final int order) {
-        if (terms.expireTime(order) != 0 && terms.expireTime(order) <= state.time) {
+        if (terms.expireTime(order) != 0 && terms.expireTime(order) <= state.time()) {
             return CancelReason.EXPIRED;
         }
         if (hasDueTimer(orders.account(order)) || hasDueFirmTimer(orders.account(order))) {
@@ -69,7 +76,7 @@ public final class OverdueOrders {
     }
 
     public boolean hasDueTimer(final int account) {
-        return state.deadManTimers.deadline(account) <= state.time;
+        return state.deadManTimers.deadline(account) <= state.time();
     }
 
     /** Whether the account's master has a due dead-man timer that covers the whole firm. */
@@ -79,7 +86,7 @@ public final class OverdueOrders {
 
     /** Whether a connection, which may be null, has been lost for its whole grace period. */
     public boolean isDue(final WatchedConnection connection) {
-        return connection != null && state.deadlines.connections.time(connection) <= state.time;
+        return connection != null && state.deadlines.connections.time(connection) <= state.time();
     }
 
     private int firstOfPair(final int first) {

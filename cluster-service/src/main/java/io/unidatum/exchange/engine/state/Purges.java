@@ -7,16 +7,31 @@ import java.util.function.Consumer;
 
 /** The purges in progress, in the order in which they take turns. */
 public final class Purges {
-    /** Tests lower this and the slice size, so that short histories have purges. */
-    public int threshold = EngineLimits.PURGE_THRESHOLD;
-
-    public int sliceSize = EngineLimits.SLICE_SIZE;
+    private int threshold = EngineLimits.PURGE_THRESHOLD;
+    private int sliceSize = EngineLimits.SLICE_SIZE;
 
     private final Queue<Purge> queue = new ArrayDeque<>();
     private final Deadlines deadlines;
 
     Purges(final Deadlines deadlines) {
         this.deadlines = deadlines;
+    }
+
+    /** Tests lower this and the slice size, so that short histories have purges. */
+    public int threshold() {
+        return threshold;
+    }
+
+    public void threshold(final int value) {
+        threshold = value;
+    }
+
+    public int sliceSize() {
+        return sliceSize;
+    }
+
+    public void sliceSize(final int value) {
+        sliceSize = value;
     }
 
     public boolean isEmpty() {

@@ -10,9 +10,9 @@ public final class RequestCodes {
 
     static long pack(final int templateId, final Outcome outcome) {
         return templateId
-                | (long) outcome.rejectReason << REASON_SHIFT
-                | (long) outcome.orderStatus << STATUS_SHIFT
-                | (long) outcome.cancelReason << CANCEL_SHIFT;
+                | (long) outcome.rejectReason() << REASON_SHIFT
+                | (long) outcome.orderStatus() << STATUS_SHIFT
+                | (long) outcome.cancelReason() << CANCEL_SHIFT;
     }
 
     public static int templateId(final long codes) {

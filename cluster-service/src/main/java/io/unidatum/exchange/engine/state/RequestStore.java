@@ -169,14 +169,14 @@ public final class RequestStore {
         words[start + RequestTable.VALID_UNTIL] = validUntil;
         words[start + RequestTable.ACCOUNT] = account;
         words[start + RequestTable.CODES] = RequestCodes.pack(templateId, outcome);
-        words[start + RequestTable.ORDER_ID] = outcome.orderId;
-        words[start + RequestTable.FILLED_QUANTITY] = outcome.filledQuantity;
-        words[start + RequestTable.LEAVES_QUANTITY] = outcome.leavesQuantity;
-        words[start + RequestTable.FILLED_NOTIONAL] = outcome.filledNotional;
-        words[start + RequestTable.FEE] = outcome.fee;
-        words[start + RequestTable.FIRST_SEQUENCE] = outcome.firstSequence;
-        words[start + RequestTable.LAST_SEQUENCE] = outcome.lastSequence;
-        words[start + RequestTable.TIME] = outcome.time;
+        words[start + RequestTable.ORDER_ID] = outcome.orderId();
+        words[start + RequestTable.FILLED_QUANTITY] = outcome.filledQuantity();
+        words[start + RequestTable.LEAVES_QUANTITY] = outcome.leavesQuantity();
+        words[start + RequestTable.FILLED_NOTIONAL] = outcome.filledNotional();
+        words[start + RequestTable.FEE] = outcome.fee();
+        words[start + RequestTable.FIRST_SEQUENCE] = outcome.firstSequence();
+        words[start + RequestTable.LAST_SEQUENCE] = outcome.lastSequence();
+        words[start + RequestTable.TIME] = outcome.time();
         words[start + RequestTable.RESERVE_FIRM] = 0;
         return record;
     }
@@ -199,17 +199,17 @@ public final class RequestStore {
     /** Reads a remembered outcome. */
     public void recall(final int record, final Outcome outcome) {
         final long codes = table.get(record, RequestTable.CODES);
-        outcome.rejectReason = RequestCodes.rejectReason(codes);
-        outcome.orderStatus = RequestCodes.orderStatus(codes);
-        outcome.cancelReason = RequestCodes.cancelReason(codes);
-        outcome.orderId = table.get(record, RequestTable.ORDER_ID);
-        outcome.filledQuantity = table.get(record, RequestTable.FILLED_QUANTITY);
-        outcome.leavesQuantity = table.get(record, RequestTable.LEAVES_QUANTITY);
-        outcome.filledNotional = table.get(record, RequestTable.FILLED_NOTIONAL);
-        outcome.fee = table.get(record, RequestTable.FEE);
-        outcome.firstSequence = table.get(record, RequestTable.FIRST_SEQUENCE);
-        outcome.lastSequence = table.get(record, RequestTable.LAST_SEQUENCE);
-        outcome.time = table.get(record, RequestTable.TIME);
+        outcome.codes(
+                RequestCodes.rejectReason(codes), RequestCodes.orderStatus(codes), RequestCodes.cancelReason(codes));
+        outcome.orderId(table.get(record, RequestTable.ORDER_ID));
+        outcome.leavesQuantity(table.get(record, RequestTable.LEAVES_QUANTITY));
+        outcome.fills(
+                table.get(record, RequestTable.FILLED_QUANTITY),
+                table.get(record, RequestTable.FILLED_NOTIONAL),
+                table.get(record, RequestTable.FEE));
+        outcome.firstSequence(table.get(record, RequestTable.FIRST_SEQUENCE));
+        outcome.lastSequence(table.get(record, RequestTable.LAST_SEQUENCE));
+        outcome.time(table.get(record, RequestTable.TIME));
     }
 
     /**

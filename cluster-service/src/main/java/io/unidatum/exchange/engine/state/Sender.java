@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import org.agrona.BitUtil;
 
 /**
  * One epoch of a gateway or an account that numbers its commands. It has a high-water mark, and a ring with the
@@ -22,7 +21,6 @@ public final class Sender {
     private static final int LAST_SEQUENCE = 8;
     private static final int TIME = 9;
     private static final int RECORD_WORDS = 10;
-    private static final int WORDS_PER_CACHE_LINE = BitUtil.CACHE_LINE_LENGTH / Long.BYTES;
 
     /**
      * The authenticated identity that may use an epoch.
@@ -43,11 +41,8 @@ public final class Sender {
     /** The maximum number of outcomes to keep; a power of two. */
     public final int window;
 
-    /** The cluster time of the last command, in ns. */
-    public long lastUsed;
-
-    /** The last snapshot that has copied this sender; see {@link SnapshotBarrier}. */
-    public int snapshotNumber;
+    private long lastUsed;
+    private int snapshotNumber;
 
     /** The value of {@link #lastUsed} by which its {@link SenderPool}s order it. It is not replicated state. */
     long queuedUse;
@@ -62,6 +57,24 @@ public final class Sender {
         this.identity = identity;
         this.window = window;
         lastUsed = now;
+    }
+
+    /** The cluster time of the last command, in ns. */
+    public long lastUsed() {
+        return lastUsed;
+    }
+
+    public void lastUsed(final long value) {
+        lastUsed = value;
+    }
+
+    /** The last snapshot that has copied this sender; see {@link SnapshotBarrier}. */
+    public int snapshotNumber() {
+        return snapshotNumber;
+    }
+
+    public void snapshotNumber(final int value) {
+        snapshotNumber = value;
     }
 
     /** The lowest number whose fate is still known. */
@@ -99,14 +112,14 @@ public final class Sender {
         final int at = ((int) number & mask) * RECORD_WORDS;
         words[at + NUMBER] = number;
         words[at + CODES] = RequestCodes.pack(0, outcome);
-        words[at + ORDER_ID] = outcome.orderId;
-        words[at + FILLED_QUANTITY] = outcome.filledQuantity;
-        words[at + LEAVES_QUANTITY] = outcome.leavesQuantity;
-        words[at + FILLED_NOTIONAL] = outcome.filledNotional;
-        words[at + FEE] = outcome.fee;
-        words[at + FIRST_SEQUENCE] = outcome.firstSequence;
-        words[at + LAST_SEQUENCE] = outcome.lastSequence;
-        words[at + TIME] = outcome.time;
+        words[at + ORDER_ID] = outcome.orderId();
+        words[at + FILLED_QUANTITY] = outcome.filledQuantity();
+        words[at + LEAVES_QUANTITY] = outcome.leavesQuantity();
+        words[at + FILLED_NOTIONAL] = outcome.filledNotional();
+        words[at + FEE] = outcome.fee();
+        words[at + FIRST_SEQUENCE] = outcome.firstSequence();
+        words[at + LAST_SEQUENCE] = outcome.lastSequence();
+        words[at + TIME] = outcome.time();
     }
 
     /**
@@ -120,31 +133,18 @@ public final class Sender {
             outcome.reject(number < oldestNumber ? RejectReason.IN_DOUBT : RejectReason.PASSED_OVER);
             return false;
         }
-        outcome.isReplayed = true;
-        outcome.rejectReason = RequestCodes.rejectReason(ring[at + CODES]);
-        outcome.orderStatus = RequestCodes.orderStatus(ring[at + CODES]);
-        outcome.cancelReason = RequestCodes.cancelReason(ring[at + CODES]);
-        outcome.orderId = ring[at + ORDER_ID];
-        outcome.filledQuantity = ring[at + FILLED_QUANTITY];
-        outcome.leavesQuantity = ring[at + LEAVES_QUANTITY];
-        outcome.filledNotional = ring[at + FILLED_NOTIONAL];
-        outcome.fee = ring[at + FEE];
-        outcome.firstSequence = ring[at + FIRST_SEQUENCE];
-        outcome.lastSequence = ring[at + LAST_SEQUENCE];
-        outcome.time = ring[at + TIME];
+        outcome.markReplayed();
+        outcome.codes(
+                RequestCodes.rejectReason(ring[at + CODES]),
+                RequestCodes.orderStatus(ring[at + CODES]),
+                RequestCodes.cancelReason(ring[at + CODES]));
+        outcome.orderId(ring[at + ORDER_ID]);
+        outcome.leavesQuantity(ring[at + LEAVES_QUANTITY]);
+        outcome.fills(ring[at + FILLED_QUANTITY], ring[at + FILLED_NOTIONAL], ring[at + FEE]);
+        outcome.firstSequence(ring[at + FIRST_SEQUENCE]);
+        outcome.lastSequence(ring[at + LAST_SEQUENCE]);
+        outcome.time(ring[at + TIME]);
         return true;
-    }
-
-    /** Prefetches the records of consecutive numbers, up to the end of the ring; see {@code Lookahead}. */
-    public long touch(final long firstNumber, final int count) {
-        final long[] words = ring;
-        final int start = ((int) firstNumber & mask) * RECORD_WORDS;
-        final int end = Math.min(words.length, start + count * RECORD_WORDS);
-        long read = 0;
-        for (int at = start; at < end; at += WORDS_PER_CACHE_LINE) {
-            read += words[at];
-        }
-        return read;
     }
 
     private void grow() {

@@ -64,7 +64,7 @@ public final class Senders {
             return null;
         }
         final Sender sender = new Sender(epoch, identity, window, now);
-        sender.snapshotNumber = barrier.number;
+        sender.snapshotNumber(barrier.number());
         add(sender);
         return sender;
     }
@@ -132,7 +132,7 @@ public final class Senders {
             if (sender == null || sender.queuedUse >= usedBefore) {
                 return false;
             }
-            if (sender.queuedUse != sender.lastUsed) {
+            if (sender.queuedUse != sender.lastUsed()) {
                 requeue(sender);
             } else {
                 missing -= chosen.add(sender) ? sender.window : 0;
@@ -149,7 +149,7 @@ public final class Senders {
     }
 
     private void enqueue(final Sender sender) {
-        sender.queuedUse = sender.lastUsed;
+        sender.queuedUse = sender.lastUsed();
         poolOf(sender.identity).add(sender);
         if (!sender.identity.isGateway()) {
             byFirm.get(sender.identity.firm()).add(sender);

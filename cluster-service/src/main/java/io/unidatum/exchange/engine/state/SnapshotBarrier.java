@@ -3,11 +3,13 @@ package io.unidatum.exchange.engine.state;
 import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
+import java.util.function.Supplier;
+
 /**
  * The write barrier of a snapshot in progress; see {@code SnapshotCapture}. Code must preserve an item before it
  * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
  * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
- * costs only a null check.
+ * only tests a flag.
  */
 public final class SnapshotBarrier {
     /** A snapshot in progress. Each method copies an item, unless the snapshot already has it. */
@@ -31,14 +33,45 @@ public final class SnapshotBarrier {
     }
 
     /** The snapshot in progress, or null. */
-    public Capture capture;
+    private Capture capture;
+
+    /** Whether there is a capture. Reading a flag needs none of the garbage collector's barriers. */
+    private boolean isActive;
+
+    private int number;
 
     /** Counts the snapshots begun. Not part of the replicated state. */
-    public int number;
+    public int number() {
+        return number;
+    }
+
+    public boolean isActive() {
+        return isActive;
+    }
+
+    /** Begins a snapshot. Its capture is created once it has its {@link #number}. */
+    public void begin(final Supplier<Capture> factory) {
+        number++;
+        capture = factory.get();
+        isActive = true;
+    }
+
+    /** Continues the snapshot in progress; see {@link Capture#advance}. Returns whether that has ended it. */
+    public boolean advance(final int limit) {
+        if (capture.advance(limit)) {
+            end();
+        }
+        return !isActive;
+    }
+
+    public void end() {
+        capture = null;
+        isActive = false;
+    }
 
     /** Preserves an account, which may be NO_ACCOUNT, and its master. Returns the account. */
     public int preserveAccount(final int account) {
-        if (capture != null && account != NO_ACCOUNT) {
+        if (isActive && account != NO_ACCOUNT) {
             capture.preserveAccount(account);
         }
         return account;
@@ -46,7 +79,7 @@ public final class SnapshotBarrier {
 
     /** Preserves an order, which may be NO_ORDER, its account and the orders tied to it. Returns the order. */
     public int preserveOrder(final int order) {
-        if (capture != null && order != NO_ORDER) {
+        if (isActive && order != NO_ORDER) {
             capture.preserveOrder(order);
         }
         return order;
@@ -54,14 +87,14 @@ public final class SnapshotBarrier {
 
     /** Preserves a sender, which may be null. Returns the sender. */
     public Sender preserve(final Sender sender) {
-        if (capture != null && sender != null) {
+        if (isActive && sender != null) {
             capture.preserve(sender);
         }
         return sender;
     }
 
     public void preserve(final KeySpendingLimit limit) {
-        if (capture != null) {
+        if (isActive) {
             capture.preserve(limit);
         }
     }
@@ -81,20 +114,20 @@ public final class SnapshotBarrier {
     }
 
     void preserveApiKey(final long id) {
-        if (capture != null) {
+        if (isActive) {
             capture.preserveApiKey(id);
         }
     }
 
     void preserveDay(final WithdrawalDays.Key key) {
-        if (capture != null) {
+        if (isActive) {
             capture.preserveDay(key);
         }
     }
 
     /** Preserves one list of the {@link RequestWheel}. Appending to a list needs no barrier. */
     void preserveRequests(final int slot) {
-        if (capture != null) {
+        if (isActive) {
             capture.preserveRequests(slot);
         }
     }

@@ -193,7 +193,7 @@ public final class SpecialTerms extends RecordTable {
     /** Whether the order has the reject-if-triggered flag and the last price has already reached this trigger. */
     public boolean wouldTriggerAt(final int order, final long ticks) {
         final Instrument instrument = orders.instrument(order);
-        return wouldTriggerAt(order, ticks, instrument.ticks(instrument.lastPrice));
+        return wouldTriggerAt(order, ticks, instrument.ticks(instrument.lastPrice()));
     }
 
     /**

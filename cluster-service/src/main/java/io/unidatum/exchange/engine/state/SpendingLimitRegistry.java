@@ -99,7 +99,7 @@ public final class SpendingLimitRegistry {
         }
         final KeySpendingLimit limit = new KeySpendingLimit(this, freeNumbers.popInt(), apiKeyId, account, asset);
         byNumber.set(limit.number, limit);
-        limit.snapshotNumber = barrier.number;
+        limit.snapshotNumber(barrier.number());
         byKey.put(apiKeyId, ArrayUtil.add(before, limit));
         accounts.countSpendingLimits(account, 1);
         size++;
@@ -147,8 +147,8 @@ public final class SpendingLimitRegistry {
         for (int i = 0; i < touched.size(); i++) {
             final KeySpendingLimit limit = touched.get(i);
             limit.isTouched = false;
-            if (limit.reserved != limit.announcedReserved) {
-                limit.announcedReserved = limit.reserved;
+            if (limit.reserved() != limit.announcedReserved) {
+                limit.announcedReserved = limit.reserved();
                 listener.changed(limit);
             }
         }

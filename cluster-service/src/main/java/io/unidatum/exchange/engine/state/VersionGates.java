@@ -11,14 +11,22 @@ import io.unidatum.exchange.protocol.EncodingVersions;
  * <p>{@link ExchangeState} extends this class, so that a check reads only one field.
  */
 public abstract class VersionGates {
-    /** The encoding version of the next command's events. */
-    public int encodingVersion = JournalFramer.FIRST_ENCODING_VERSION;
+    private int encodingVersion = JournalFramer.FIRST_ENCODING_VERSION;
 
     VersionGates() {}
 
     /** Whether orders may be more than plain limit and market orders, and stop prices can be amended. */
     public final boolean hasAdvancedOrders() {
         return encodingVersion >= 2;
+    }
+
+    /** The encoding version of the next command's events. */
+    public int encodingVersion() {
+        return encodingVersion;
+    }
+
+    public void encodingVersion(final int value) {
+        encodingVersion = value;
     }
 
     /** Whether mass quotes and cancels, OCO pairs, the kill switch, connections, timers and risk limits exist. */

@@ -15,13 +15,20 @@ public final class Withdrawals {
     private final Long2ObjectHashMap<Withdrawal> open = new Long2ObjectHashMap<>();
     private final SnapshotBarrier barrier;
     private final AccountDetails details;
-
-    public long nextId = 1;
+    private long nextId = 1;
 
     Withdrawals(final SnapshotBarrier barrier, final AccountRecords accounts) {
         this.details = accounts.details;
         this.barrier = barrier;
         days = new WithdrawalDays(barrier, accounts);
+    }
+
+    public long nextId() {
+        return nextId;
+    }
+
+    public void nextId(final long value) {
+        nextId = value;
     }
 
     /** Returns an asset's rules, or {@link WithdrawalRules#NONE} if none have been set. */
@@ -70,5 +77,14 @@ public final class Withdrawals {
         final List<Withdrawal> all = all();
         all.sort(Comparator.comparingLong(Withdrawal::id));
         return all;
+    }
+
+    public long takeId() {
+        return nextId++;
+    }
+
+    /** Makes sure that the next withdrawal gets at least this id. */
+    public void raiseNextId(final long id) {
+        nextId = Math.max(nextId, id);
     }
 }

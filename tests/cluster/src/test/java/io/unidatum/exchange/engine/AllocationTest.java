@@ -42,12 +42,12 @@ class AllocationTest {
         // Each round sends different requests of similar size, so the tables stop growing after the first.
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 6 && allocated != 0; round++) {
-            final List<DirectBuffer> commands = encode(round, machine.state().nextOrderId);
+            final List<DirectBuffer> commands = encode(round, machine.state().nextOrderId());
             final long before = threads.getCurrentThreadAllocatedBytes();
             run(machine, commands);
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
-        assertThat(machine.state().nextTradeId).isGreaterThan(1000);
+        assertThat(machine.state().nextTradeId()).isGreaterThan(1000);
         assertThat(allocated).isZero();
     }
 
@@ -99,7 +99,7 @@ class AllocationTest {
             }
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
-        assertThat(machine.state().nextTradeId).isGreaterThan(500);
+        assertThat(machine.state().nextTradeId()).isGreaterThan(500);
         assertThat(allocated).isZero();
     }
 

@@ -53,8 +53,8 @@ class MarketAllocationTest {
             run(machine, commands);
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
-        assertThat(machine.state().nextTradeId).isGreaterThan(1000);
-        assertThat(machine.state().instruments.get(DEC_USD).sequence).isGreaterThan(1000);
+        assertThat(machine.state().nextTradeId()).isGreaterThan(1000);
+        assertThat(machine.state().instruments.get(DEC_USD).sequence()).isGreaterThan(1000);
         assertThat(allocated).isZero();
     }
 

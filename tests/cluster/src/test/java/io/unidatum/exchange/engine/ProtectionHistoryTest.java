@@ -191,7 +191,7 @@ class ProtectionHistoryTest {
     }
 
     private byte[] orderCommand(final Commands c) {
-        final long orderId = Math.max(1, exchange.machine.state().nextOrderId - random.nextInt(12));
+        final long orderId = Math.max(1, exchange.machine.state().nextOrderId() - random.nextInt(12));
         return switch (random.nextInt(10)) {
             case 0 -> c.cancel(orderId, "");
             case 1 -> c.amend(orderId, "", price(), units(1 + random.nextInt(9)));

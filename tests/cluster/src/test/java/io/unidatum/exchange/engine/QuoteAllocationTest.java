@@ -63,12 +63,12 @@ class QuoteAllocationTest {
 
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 8 && allocated != 0; round++) {
-            final List<DirectBuffer> commands = encode(round, machine.state().nextOrderId);
+            final List<DirectBuffer> commands = encode(round, machine.state().nextOrderId());
             final long before = threads.getCurrentThreadAllocatedBytes();
             run(machine, commands);
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
-        assertThat(machine.state().nextTradeId).isGreaterThan(1000);
+        assertThat(machine.state().nextTradeId()).isGreaterThan(1000);
         assertThat(allocated).isZero();
     }
 

@@ -157,9 +157,9 @@ class StateMachineModelTest {
             inputs.draw("between", Histories.upTo(30)).forEach(exchange::step);
 
             final EngineUnderTest restored = new EngineUnderTest();
-            restored.machine.state().purges.threshold = sliceSize;
-            restored.machine.state().purges.sliceSize = sliceSize;
-            restored.machine.state().overdue.searchLimit = sliceSize;
+            restored.machine.state().purges.threshold(sliceSize);
+            restored.machine.state().purges.sliceSize(sliceSize);
+            restored.machine.state().overdue.searchLimit(sliceSize);
             restored.restore(exchange.engine.snapshot());
             final int restoredAt = exchange.log.size();
             for (final RandomStep step : inputs.draw("after", Histories.upTo(100))) {

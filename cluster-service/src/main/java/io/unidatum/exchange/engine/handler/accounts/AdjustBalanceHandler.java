@@ -49,10 +49,10 @@ public final class AdjustBalanceHandler implements CommandHandler {
         if (amount < 0 && state.accounts.available(account, asset) < -amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        if (amount > 0 && Money.add(asset.supply, amount) == Money.OVERFLOW) {
+        if (amount > 0 && Money.add(asset.supply(), amount) == Money.OVERFLOW) {
             return RejectReason.BALANCE_OVERFLOW;
         }
-        asset.supply += amount;
+        asset.addToSupply(amount);
         state.accounts.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.ADJUSTMENT, amount, Bytes32.ZERO, reasonText);
         return RejectReason.NONE;

@@ -64,14 +64,14 @@ public final class DepositHandler implements CommandHandler {
         if (checkedSequence < state.deposits.forgottenSequence()) {
             return RejectReason.DEPOSIT_NOT_CHECKED;
         }
-        if (Money.add(asset.supply, amount) == Money.OVERFLOW) {
+        if (Money.add(asset.supply(), amount) == Money.OVERFLOW) {
             return RejectReason.BALANCE_OVERFLOW;
         }
         state.deposits.add(id.w0(), id.w1(), id.w2(), id.w3(), framer.lastSequence() + 1);
         if (state.forgetsOldDeposits()) {
             state.deposits.trim(state.capacity.limits().depositIds(), checkedSequence);
         }
-        asset.supply += amount;
+        asset.addToSupply(amount);
         state.accounts.addAvailable(account, asset, amount);
         events.balanceChanged(account, asset, BalanceChangeKind.DEPOSIT, amount, Keys.read(id), FixedText.EMPTY);
         return RejectReason.NONE;

@@ -69,7 +69,7 @@ public final class EndWithdrawalHandler implements CommandHandler {
         final Asset asset = withdrawal.asset();
         state.accounts.takeHeld(withdrawal.account(), asset, withdrawal.hold());
         state.accounts.addAvailable(house, asset, withdrawal.fee() - networkFee);
-        asset.supply -= withdrawal.amount() + networkFee;
+        asset.addToSupply(-(withdrawal.amount() + networkFee));
     }
 
     private void fail(final Withdrawal withdrawal, final long now) {

@@ -71,7 +71,7 @@ public final class FirmHandlers {
 
         final int account = named == NO_ACCOUNT ? create(master) : named;
         state.details.name(account, name);
-        outcome.orderId = state.accounts.id(account);
+        outcome.orderId(state.accounts.id(account));
         events.subAccountChanged(account);
         return RejectReason.NONE;
     }

@@ -40,7 +40,7 @@ public final class OpenSenderHandler implements CommandHandler {
         if (sender == null) {
             return RejectReason.OVERLOADED;
         }
-        outcome.orderId = sender.epoch;
+        outcome.orderId(sender.epoch);
         return RejectReason.NONE;
     }
 

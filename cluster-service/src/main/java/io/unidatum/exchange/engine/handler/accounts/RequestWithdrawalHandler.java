@@ -72,7 +72,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
             spendingLimit.spend(amount + rules.fee(), command.now());
         }
         final Withdrawal withdrawal = new Withdrawal(
-                state.withdrawals.nextId++,
+                state.withdrawals.takeId(),
                 account,
                 asset,
                 amount,
@@ -87,7 +87,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
                 days.amount(account, asset, command.now()) + amount,
                 command.now());
         state.accounts.hold(account, asset, withdrawal.hold());
-        outcome.orderId = withdrawal.id();
+        outcome.orderId(withdrawal.id());
         events.requested(withdrawal);
         return RejectReason.NONE;
     }

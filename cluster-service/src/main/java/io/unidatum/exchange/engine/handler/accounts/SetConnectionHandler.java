@@ -54,7 +54,7 @@ public final class SetConnectionHandler implements CommandHandler {
         }
         if (connection != null
                 && state.fencesSupersededSessions()
-                && SessionIds.isFencedBy(decoder.sessionId(), SessionIds.tokenOf(connection.sessionId))) {
+                && SessionIds.isFencedBy(decoder.sessionId(), SessionIds.tokenOf(connection.sessionId()))) {
             return RejectReason.UNKNOWN_CONNECTION;
         }
         if (connection == null && state.connections.isFull(account)) {
@@ -69,7 +69,7 @@ public final class SetConnectionHandler implements CommandHandler {
     }
 
     private RejectReason end(final WatchedConnection connection, final ConnectionState newState, final long now) {
-        if (connection == null || connection.sessionId != decoder.sessionId()) {
+        if (connection == null || connection.sessionId() != decoder.sessionId()) {
             return RejectReason.UNKNOWN_CONNECTION;
         }
         if (newState == ConnectionState.LOST) {

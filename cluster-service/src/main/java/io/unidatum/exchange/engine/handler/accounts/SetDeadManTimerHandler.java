@@ -63,7 +63,7 @@ public final class SetDeadManTimerHandler implements CommandHandler {
     public void prolong(final long gapNs) {
         for (final Timed timed : state.deadlines.deadManTimers.byId()) {
             final int account = ((DeadManTimer) timed).account;
-            if (timers.deadline(account) <= state.time - gapNs) {
+            if (timers.deadline(account) <= state.time() - gapNs) {
                 // The timer ran out before the gap, so its orders are already overdue.
                 continue;
             }

@@ -45,10 +45,9 @@ public final class AcknowledgeJournalHandler implements CommandHandler {
                 || position > framer.position()) {
             return RejectReason.INVALID_POSITION;
         }
-        if (sequence != consumer.sequence || position != consumer.position) {
+        if (sequence != consumer.sequence() || position != consumer.position()) {
             retention.checkpoint(command.now(), framer.lastSequence(), framer.position());
-            consumer.sequence = sequence;
-            consumer.position = position;
+            consumer.moveTo(sequence, position);
             retention.updateFloor(command.now());
             events.acknowledged(consumer, retention);
         }

@@ -36,7 +36,7 @@ public final class GenesisHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        if (state.initialised) {
+        if (state.initialised()) {
             return RejectReason.ALREADY_INITIALISED;
         }
         final Bytes32 operatorKey = operatorKey(command);
@@ -49,7 +49,7 @@ public final class GenesisHandler implements CommandHandler {
             return RejectReason.INVALID_RATE;
         }
 
-        state.initialised = true;
+        state.initialised(true);
         state.clusterName.read(decoder.buffer(), decoder.offset() + GenesisDecoder.clusterNameEncodingOffset());
         state.principals.set(operatorKey, Role.OPERATOR, true);
         events.genesisApplied(operatorKey, clusterName);

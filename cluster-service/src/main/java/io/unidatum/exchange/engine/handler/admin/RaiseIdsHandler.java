@@ -33,14 +33,13 @@ public final class RaiseIdsHandler implements CommandHandler {
         final long order = decoder.lastOrderId();
         final long trade = decoder.lastTradeId();
         final long withdrawal = decoder.lastWithdrawalId();
-        if (isTooHigh(order, state.nextOrderId)
-                || isTooHigh(trade, state.nextTradeId)
-                || isTooHigh(withdrawal, state.withdrawals.nextId)) {
+        if (isTooHigh(order, state.nextOrderId())
+                || isTooHigh(trade, state.nextTradeId())
+                || isTooHigh(withdrawal, state.withdrawals.nextId())) {
             return RejectReason.INVALID_LIMIT;
         }
-        state.nextOrderId = Math.max(state.nextOrderId, order + 1);
-        state.nextTradeId = Math.max(state.nextTradeId, trade + 1);
-        state.withdrawals.nextId = Math.max(state.withdrawals.nextId, withdrawal + 1);
+        state.raiseNextIds(order + 1, trade + 1);
+        state.withdrawals.raiseNextId(withdrawal + 1);
         return stateHash.onCommand(command, outcome);
     }
 

@@ -46,7 +46,7 @@ public final class RecordStateHashHandler implements CommandHandler {
             snapshotWriter.writeSummary(output);
             events.stateHashRecorded(output.hash(), StateHashes.SUMMARY);
         } else {
-            final Progress progress = new Progress(state.onProgress);
+            final Progress progress = new Progress(state.onProgress());
             events.stateHashRecorded(
                     snapshotWriter.write((buffer, offset, length) -> progress.step()), StateHashes.WHOLE_STATE);
         }

@@ -37,18 +37,18 @@ public final class SetEncodingVersionHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        if (decoder.encodingVersion() < state.encodingVersion
+        if (decoder.encodingVersion() < state.encodingVersion()
                 || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
-        final Progress progress = new Progress(state.onProgress);
+        final Progress progress = new Progress(state.onProgress());
         if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
             state.deposits.resequence(framer.lastSequence() + 1, progress);
         }
         if (!state.hasPublicOrderIds() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
             state.instruments.sorted().forEach(instrument -> upgradeBook(instrument, progress));
         }
-        state.encodingVersion = decoder.encodingVersion();
+        state.encodingVersion(decoder.encodingVersion());
         if (state.tradesAroundOverdueOrders()) {
             state.purges.forEach(this::reopenIfOnlyExpiring);
         }
@@ -66,7 +66,7 @@ public final class SetEncodingVersionHandler implements CommandHandler {
     /** Gives resting orders their public ids, and has a running auction show its triggered orders. */
     private void upgradeBook(final Instrument instrument, final Progress progress) {
         instrument.assignPublicIds(state.barrier, progress);
-        if (instrument.status == InstrumentStatus.AUCTION) {
+        if (instrument.status() == InstrumentStatus.AUCTION) {
             resumption.onResumed(instrument);
         }
     }

@@ -203,7 +203,7 @@ public final class AmendOrderHandler implements CommandHandler {
      * price.
      */
     private boolean wouldUndoTrigger(final int order) {
-        final long lastPrice = instrument.lastPrice;
+        final long lastPrice = instrument.lastPrice();
         return (orders.has(order, OrderFlag.SUSPENDED) || orders.isResting(order))
                 && newStopTicks != oldStopTicks
                 && (orders.isBuy(order) ? newStopPrice > lastPrice : newStopPrice < lastPrice);
@@ -222,7 +222,7 @@ public final class AmendOrderHandler implements CommandHandler {
         if (accounts.isBlocked(orders.account(order))) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (instrument.isRestricted) {
+        if (instrument.isRestricted()) {
             final RejectReason reason = MarketAccess.checkAmend(
                     orders, order, orders.has(order, OrderFlag.POST_ONLY), isWaiting, isReductionInPlace, newTicks);
             if (reason != RejectReason.NONE) {

@@ -55,17 +55,15 @@ public final class MassCancelHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final CancelReason reason = isOperator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
-        if (isAllAccounts) {
-            outcome.leavesQuantity = bulk.cancelForAllAccounts(instrument, sides);
-        } else {
-            outcome.leavesQuantity = cancellation.cancel(account, instrument, sides, command.sparesAfter(), reason);
-        }
+        long cancelled = isAllAccounts
+                ? bulk.cancelForAllAccounts(instrument, sides)
+                : cancellation.cancel(account, instrument, sides, command.sparesAfter(), reason);
         if (isFirm) {
             for (final int subAccount : details.subAccounts(account)) {
-                outcome.leavesQuantity +=
-                        cancellation.cancel(subAccount, instrument, sides, command.sparesAfter(), reason);
+                cancelled += cancellation.cancel(subAccount, instrument, sides, command.sparesAfter(), reason);
             }
         }
+        outcome.leavesQuantity(cancelled);
         return RejectReason.NONE;
     }
 }

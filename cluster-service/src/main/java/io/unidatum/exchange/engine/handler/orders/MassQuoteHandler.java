@@ -122,7 +122,7 @@ public final class MassQuoteHandler implements CommandHandler {
             accounts.countOrder(account, command.now());
         }
         if ((flags & QuoteSummary.FLAGS) != 0) {
-            outcome.quotes(state.nextOrderId, levels.keptLevels(), skipped, framer.lastSequence(), refusal);
+            outcome.quotes(state.nextOrderId(), levels.keptLevels(), skipped, framer.lastSequence(), refusal);
         }
         final boolean isPostOnly = (flags & (OrderFlag.POST_ONLY | OrderFlag.SKIP_CROSSING)) != 0;
         replace(
@@ -142,7 +142,7 @@ public final class MassQuoteHandler implements CommandHandler {
             return RejectReason.ORDER_TOO_SMALL;
         }
         final AccountPosition position = positionOf(account, instrument);
-        levels.match(orders, position.quotes);
+        levels.match(orders, position.quotes());
         reason = rules.check(position);
         if (reason == RejectReason.NONE
                 && (flags & OrderFlag.POST_ONLY) != 0
@@ -155,27 +155,27 @@ public final class MassQuoteHandler implements CommandHandler {
     /** Returns the position that has the account's quotes, which may then be changed. */
     private AccountPosition positionOf(final int account, final Instrument instrument) {
         final AccountPosition position = state.positions.obtain(account, instrument);
-        if (position.quotes == null) {
+        if (position.quotes() == null) {
             position.obtainQuotes();
             state.positions.recount(position);
         }
-        for (int i = 0; i < position.quotes.size(); i++) {
-            state.barrier.preserveOrder(position.quotes.get(i));
+        for (int i = 0; i < position.quotes().size(); i++) {
+            state.barrier.preserveOrder(position.quotes().get(i));
         }
         return position;
     }
 
     private void replace(final AccountPosition position, final int orderFlags, final Command command) {
-        cancelOthers(position.quotes, command.sparesAfter());
+        cancelOthers(position.quotes(), command.sparesAfter());
         if (levels.size() == 0) {
             // Whatever is left has been spared by a late withdrawal, and stays as it is.
             return;
         }
-        for (int i = 0; i < position.quotes.size(); i++) {
-            acceptance.takeOver(position.quotes.get(i), command);
+        for (int i = 0; i < position.quotes().size(); i++) {
+            acceptance.takeOver(position.quotes().get(i), command);
         }
-        reduceKept(position.quotes);
-        raiseKept(position.quotes);
+        reduceKept(position.quotes());
+        raiseKept(position.quotes());
         placeNew(
                 position,
                 orderFlags,
@@ -196,7 +196,7 @@ public final class MassQuoteHandler implements CommandHandler {
         if (instrument.isClosedByPurge()) {
             return RejectReason.OVERLOADED;
         }
-        switch (instrument.status) {
+        switch (instrument.status()) {
             case HALTED:
                 return RejectReason.INSTRUMENT_HALTED;
             case CANCEL_ONLY:

@@ -141,7 +141,7 @@ public final class NewOcoHandler implements CommandHandler {
         final Instrument instrument = orders.instrument(limitLeg);
         final boolean postOnly = orders.has(limitLeg, OrderFlag.POST_ONLY);
         RejectReason reason = RejectReason.NONE;
-        if (instrument.isRestricted) {
+        if (instrument.isRestricted()) {
             reason = MarketAccess.checkNew(
                     instrument, false, true, postOnly, orders.side(limitLeg), orders.price(limitLeg));
         }

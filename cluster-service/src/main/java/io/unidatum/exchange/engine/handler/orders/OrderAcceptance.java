@@ -53,7 +53,7 @@ public final class OrderAcceptance {
 
     /** Gives an order its id, time and connection. */
     void identify(final int order, final Command command, final ClientOrderId clientOrderId) {
-        orders.identify(order, state.nextOrderId++, clientOrderId, command.now());
+        orders.identify(order, state.takeOrderId(), clientOrderId, command.now());
         if (command.connectionId() != 0) {
             state.connections.assign(order, command.connectionId());
         }

@@ -148,7 +148,7 @@ final class OrderDraft {
     RejectReason check(final int order, final Instrument instrument, final Command command) {
         final int account = orders.account(order);
         RejectReason reason = RejectReason.NONE;
-        if (instrument.isRestricted) {
+        if (instrument.isRestricted()) {
             reason = MarketAccess.checkNew(orders, order, replaced.bestFor(order));
         }
         if (reason == RejectReason.NONE && !accounts.isWithinRate(account, command.now()) && !command.isTest()) {
@@ -289,10 +289,10 @@ final class OrderDraft {
                 return RejectReason.ORDER_TOO_SMALL;
             }
         } else if (orders.type(order) == OrderType.TRAILING_STOP) {
-            if (instrument.lastPrice == 0) {
+            if (instrument.lastPrice() == 0) {
                 return RejectReason.NO_LAST_PRICE;
             }
-            terms.trailingPeak(order, instrument.ticks(instrument.lastPrice));
+            terms.trailingPeak(order, instrument.ticks(instrument.lastPrice()));
             terms.stopTicks(order, TrailingStops.trigger(orders, order, terms.trailingPeak(order)));
             from = terms.stopTicks(order);
             if (from == Money.OVERFLOW) {
@@ -311,7 +311,7 @@ final class OrderDraft {
         }
         final long lots = terms.isByAmount(order)
                 ? quoteAmount.lots(
-                        order, ticks, instrument.lots(instrument.maxOrderQuantity), state.maxOrdersSearched(), isTest)
+                        order, ticks, instrument.lots(instrument.maxOrderQuantity()), state.maxOrdersSearched(), isTest)
                 : orders.leaves(order);
         if (lots == 0) {
             return RejectReason.INVALID_QUOTE_AMOUNT;
@@ -323,7 +323,7 @@ final class OrderDraft {
     private RejectReason checkFlags(final int order) {
         if (lists.isQuote(order)
                 && MakerProtection.isFrozen(
-                        state.positions.get(orders.account(order), orders.instrument(order)), state.time)) {
+                        state.positions.get(orders.account(order), orders.instrument(order)), state.time())) {
             return RejectReason.MAKER_PROTECTION;
         }
         if (orders.has(order, OrderFlag.POST_ONLY)

@@ -49,7 +49,7 @@ final class QuoteRules {
 
     /** Returns a bit for each level that would trade with an order other than the quotes to be replaced. */
     long crossingLevels(final int account, final Instrument instrument) {
-        if (instrument.status == InstrumentStatus.AUCTION) {
+        if (instrument.status() == InstrumentStatus.AUCTION) {
             return 0;
         }
         long bits = 0;
@@ -66,7 +66,8 @@ final class QuoteRules {
         final boolean holdsFit = sumUp(position);
         RejectReason reason = accounts.isLimited(account) ? checkLimits(account, instrument) : RejectReason.NONE;
         if (reason == RejectReason.NONE) {
-            reason = state.capacity.checkOrders(account, instrument, levels.size() - position.quotes.size());
+            reason = state.capacity.checkOrders(
+                    account, instrument, levels.size() - position.quotes().size());
         }
         if (reason != RejectReason.NONE) {
             return reason;
@@ -97,8 +98,8 @@ final class QuoteRules {
             final AccountPosition position, final Command command, final Asset asset, final long moreHeld) {
         final KeySpendingLimit spendingLimit = state.spendingLimits.of(position.account, command.actor(), asset);
         long more = moreHeld;
-        for (int i = 0; spendingLimit != null && i < position.quotes.size(); i++) {
-            final int order = position.quotes.get(i);
+        for (int i = 0; spendingLimit != null && i < position.quotes().size(); i++) {
+            final int order = position.quotes().get(i);
             more += orders.heldAsset(order) == asset && funds.spendingLimit(order) != spendingLimit
                     ? orders.hold(order)
                     : 0;
@@ -108,7 +109,7 @@ final class QuoteRules {
 
     /** Computes the net change in open quantity and hold per side. Returns false if a hold exceeds 63 bits. */
     private boolean sumUp(final AccountPosition position) {
-        final Quotes present = position.quotes;
+        final Quotes present = position.quotes();
         buyHold = 0;
         sellHold = 0;
         moreBuyLots = 0;

@@ -113,8 +113,8 @@ class SharedPoolsTest {
         final long[] epochs = new long[4];
         Arrays.setAll(epochs, i -> open(MAKER, MAX_FIRM_WINDOW / 4).orderId());
         exchange.pass(SECOND);
-        senders.get(epochs[2]).lastUsed = exchange.now;
-        senders.get(epochs[0]).lastUsed = exchange.now;
+        senders.get(epochs[2]).lastUsed(exchange.now);
+        senders.get(epochs[0]).lastUsed(exchange.now);
         exchange.pass(IDLE_NS);
 
         for (final int evicted : new int[] {1, 3, 0, 2}) {

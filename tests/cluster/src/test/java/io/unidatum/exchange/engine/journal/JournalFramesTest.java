@@ -85,7 +85,7 @@ class JournalFramesTest {
         // The account has its creation, 2 deposits, 20 orders and 20 trades. The instrument has 20 resting orders and
         // 20 trades.
         assertThat(state.accounts.sequence(maker)).isEqualTo(1 + 2 + 20 + 20);
-        assertThat(instrument.sequence).isEqualTo(20 + 20);
+        assertThat(instrument.sequence()).isEqualTo(20 + 20);
         assertThat(trades.stream().map(Event.Traded::tradeId))
                 .isEqualTo(IntStream.rangeClosed(1, 20).mapToObj(i -> (long) i).toList());
     }

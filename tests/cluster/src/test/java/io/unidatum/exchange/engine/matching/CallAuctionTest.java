@@ -39,7 +39,7 @@ class CallAuctionTest {
                 "auction traded 1/4 1 @ 100 BUY fees 0.1/0.1",
                 "auction traded 2/4 3 @ 100 BUY fees 0.3/0.3",
                 "status 1 OPEN (operator)");
-        assertThat(market.instrument().lastPrice).isEqualTo(d("100"));
+        assertThat(market.instrument().lastPrice()).isEqualTo(d("100"));
         assertThat(market.instrument().book.best(BookSide.BUY)).isNull();
         assertThat(market.instrument().book.best(BookSide.SELL).quantity()).isEqualTo(200);
     }

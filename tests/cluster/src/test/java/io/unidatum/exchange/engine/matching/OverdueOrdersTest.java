@@ -93,7 +93,7 @@ class OverdueOrdersTest {
 
         assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
         assertThat(events("cancelled")).containsExactly(expired(first), expired(second));
-        assertThat(market.instrument().lastPrice).isEqualTo(d("103"));
+        assertThat(market.instrument().lastPrice()).isEqualTo(d("103"));
     }
 
     @Test
@@ -177,7 +177,7 @@ class OverdueOrdersTest {
         fallBehind();
 
         assertThat(market.buy("2", "120").status()).isEqualTo(OrderStatus.PARTIALLY_FILLED);
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.OPEN);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.OPEN);
     }
 
     @Test
@@ -215,13 +215,13 @@ class OverdueOrdersTest {
         market.buy("1", "100");
         fallBehind();
 
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.OPEN);
-        assertThat(market.instrument().lastPrice).isEqualTo(d("100"));
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.OPEN);
+        assertThat(market.instrument().lastPrice()).isEqualTo(d("100"));
     }
 
     @Test
     void shouldNotAmendAnExpiredOrderOfALargeAccount() {
-        machine.state().overdue.searchLimit = 0;
+        machine.state().overdue.searchLimit(0);
         final long order = place(OTHER, expiring(BUY, "90"));
         market.sell("1", "100");
         fallBehind();
@@ -318,8 +318,8 @@ class OverdueOrdersTest {
     }
 
     private static void useSlices(final ExchangeStateMachine target, final int size) {
-        target.state().purges.threshold = size;
-        target.state().purges.sliceSize = size;
+        target.state().purges.threshold(size);
+        target.state().purges.sliceSize(size);
     }
 
     /** Lets more than a slice of far-off orders expire first, so that all orders of the test are left overdue. */

@@ -33,8 +33,8 @@ class PublishedStatusTest {
 
     @BeforeEach
     void placeMoreThanASlice() {
-        exchange.machine.state().purges.threshold = 2;
-        exchange.machine.state().purges.sliceSize = 2;
+        exchange.machine.state().purges.threshold(2);
+        exchange.machine.state().purges.sliceSize(2);
         switchOn(EncodingVersions.GROUPS);
         for (int i = 0; i < 5; i++) {
             accept(exchange.trade(MAKER, limit(SELL, "1", "100").until(market.at(10))));
@@ -58,7 +58,7 @@ class PublishedStatusTest {
         final EngineUnderTest restored = new EngineUnderTest();
         restored.restore(exchange.snapshot());
         restored.machine.onTimer(exchange.now);
-        assertThat(restored.machine.state().instruments.get(DEC_USD).publishedStatus)
+        assertThat(restored.machine.state().instruments.get(DEC_USD).publishedStatus())
                 .isEqualTo(InstrumentStatus.POST_ONLY);
         finish();
         assertThat(market.take()).endsWith("status 1 POST_ONLY (orders are accepted again) by itself");

@@ -120,8 +120,8 @@ class PurgeOrderTypesTest {
     }
 
     private static void useSmallestSlices(final ExchangeStateMachine target) {
-        target.state().purges.threshold = 1;
-        target.state().purges.sliceSize = 1;
+        target.state().purges.threshold(1);
+        target.state().purges.sliceSize(1);
     }
 
     private Response bracket(final String price) {

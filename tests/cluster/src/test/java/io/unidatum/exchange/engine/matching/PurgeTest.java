@@ -48,7 +48,7 @@ class PurgeTest {
 
     @BeforeEach
     void lowerTheThreshold() {
-        machine.state().purges.threshold = SLICE;
+        machine.state().purges.threshold(SLICE);
     }
 
     @AfterEach
@@ -195,11 +195,11 @@ class PurgeTest {
 
         assertThat(market.status(InstrumentStatus.OPEN, 0).reason()).isEqualTo(OVERLOADED);
         market.timer(10.5);
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.AUCTION);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.AUCTION);
         finish();
         market.timer(11.5);
 
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.OPEN);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.OPEN);
         assertThat(machine.tradeCount()).isZero();
     }
 

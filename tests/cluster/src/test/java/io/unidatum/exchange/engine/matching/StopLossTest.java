@@ -96,7 +96,7 @@ class StopLossTest {
         accept(exchange.trade(TRADER, stopLimit(BUY, "1", "95", "96").flags(PERSISTENT)));
 
         assertThat(open(stopId)).isEqualTo("STANDBY 5");
-        assertThat(open(state.nextOrderId - 1)).isEqualTo("STANDBY 1");
+        assertThat(open(state.nextOrderId() - 1)).isEqualTo("STANDBY 1");
     }
 
     @Test
@@ -192,7 +192,7 @@ class StopLossTest {
         bracket(stopLimit(SELL, "0", "96", "90"));
         market.buy("100", "90.5");
         market.lastPrice("96");
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.HALTED);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.HALTED);
         checkSnapshot();
 
         market.timer(1.5);
@@ -200,7 +200,7 @@ class StopLossTest {
 
         assertThat(market.take()).noneMatch(event -> event.contains("HALTED"));
         assertThat(unsold()).isEqualTo("0");
-        assertThat(market.instrument().lastPrice).isEqualTo(d("90.5"));
+        assertThat(market.instrument().lastPrice()).isEqualTo(d("90.5"));
     }
 
     @Test
@@ -212,7 +212,7 @@ class StopLossTest {
 
         market.set(InstrumentStatus.OPEN);
 
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.OPEN);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.OPEN);
         assertThat(open(stopId)).isEqualTo("STANDBY 3");
     }
 
@@ -229,7 +229,7 @@ class StopLossTest {
         accept(exchange.trade(TAKER, limit(BUY, "100", "94.9").postOnly()));
 
         assertThat(unsold()).isEqualTo("0");
-        assertThat(market.instrument().lastPrice).isEqualTo(d("94.9"));
+        assertThat(market.instrument().lastPrice()).isEqualTo(d("94.9"));
     }
 
     @Test
@@ -339,7 +339,7 @@ class StopLossTest {
     }
 
     private Response list(final ListType type, final OrderMessage entry, final OrderMessage... exits) {
-        entryId = state.nextOrderId;
+        entryId = state.nextOrderId();
         stopId = entryId + exits.length;
         final Stream<OrderMessage> orders = Stream.concat(Stream.of(entry), Stream.of(exits));
         return exchange.trade(

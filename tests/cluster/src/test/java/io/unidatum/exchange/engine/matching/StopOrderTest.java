@@ -185,7 +185,7 @@ class StopOrderTest {
 
         assertThat(market.take().stream().filter(line -> line.startsWith("triggered")))
                 .hasSize(length);
-        assertThat(market.instrument().lastPrice).isEqualTo(d(price(length)));
+        assertThat(market.instrument().lastPrice()).isEqualTo(d(price(length)));
     }
 
     @Test

@@ -123,7 +123,7 @@ class PriceCollarTest {
         market.take();
         accept(market.order(TAKER, Side.BUY, OrderType.LIMIT, TimeInForce.FOK, "2", "106", o -> {}));
         market.assertEvents("accepted 5", "cancelled 5 2 FILL_OR_KILL");
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.OPEN);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.OPEN);
     }
 
     @Test

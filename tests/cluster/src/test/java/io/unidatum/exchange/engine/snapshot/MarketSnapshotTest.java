@@ -28,7 +28,7 @@ class MarketSnapshotTest {
         market.rules(50_000, 10 * SECOND, 5 * SECOND);
         market.sell("1", "110");
         market.buy("1", "110");
-        assertThat(market.instrument().status).isEqualTo(InstrumentStatus.HALTED);
+        assertThat(market.instrument().status()).isEqualTo(InstrumentStatus.HALTED);
         assertSameFromHere(each -> {
             each.timer(10.5);
             accept(each.buy("1", "111"));
@@ -70,11 +70,11 @@ class MarketSnapshotTest {
         EngineFixture.restore(twin, market.exchange.snapshot());
         final Instrument before = market.instrument();
         final Instrument after = twin.state().instruments.get(before.id);
-        assertThat(after.status).isEqualTo(before.status);
-        assertThat(after.collar).isEqualTo(before.collar);
-        assertThat(after.haltDurationNs).isEqualTo(before.haltDurationNs);
-        assertThat(after.auctionDurationNs).isEqualTo(before.auctionDurationNs);
-        assertThat(after.maxOrderQuantity).isEqualTo(d("1000000"));
+        assertThat(after.status()).isEqualTo(before.status());
+        assertThat(after.collar()).isEqualTo(before.collar());
+        assertThat(after.haltDurationNs()).isEqualTo(before.haltDurationNs());
+        assertThat(after.auctionDurationNs()).isEqualTo(before.auctionDurationNs());
+        assertThat(after.maxOrderQuantity()).isEqualTo(d("1000000"));
         assertThat(twin.nextDeadline()).isEqualTo(market.exchange.machine.nextDeadline());
         assertThat(twin.stateHash()).isEqualTo(market.exchange.machine.stateHash());
 

@@ -73,10 +73,10 @@ class RequestStoreTest {
                     store.extend(record, validUntil);
                     extend(id, validUntil);
                     store.recall(store.find(id, ~id), outcome);
-                    assertThat(outcome.orderId).isEqualTo(plain.get(id).orderId);
+                    assertThat(outcome.orderId()).isEqualTo(plain.get(id).orderId);
                 } else if (!store.isFull()) {
                     outcome.reset(now);
-                    outcome.orderId = ++orderId;
+                    outcome.orderId(++orderId);
                     store.remember(id, ~id, 0, validUntil, 1, 1, outcome);
                     plain.put(id, new Remembered(validUntil, orderId));
                     list(validUntil).add(id);

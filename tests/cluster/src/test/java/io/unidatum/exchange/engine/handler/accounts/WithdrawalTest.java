@@ -63,7 +63,7 @@ class WithdrawalTest {
                                 + ", available 79.9, held 20.1]",
                         "Other[text=withdrawal 1 of 1001 COMPLETED: 20 and fee 0.1 of asset 1, network fee 0.04, "
                                 + "transaction 77, available 79.9, held 0, house 0.06 and 0 held ()]");
-        assertThat(exchange.machine.state().assets.get(DEC).supply).isEqualTo(d("179.96"));
+        assertThat(exchange.machine.state().assets.get(DEC).supply()).isEqualTo(d("179.96"));
         assertThat(end(1001, 1, WithdrawalState.COMPLETED, "0.04", 77).reason())
                 .isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
     }
@@ -79,7 +79,7 @@ class WithdrawalTest {
                 .containsExactly("Other[text=withdrawal 1 of 1001 FAILED: 50 and fee 0.1 of asset 1, network fee 0, "
                         + "transaction 0, available 100, held 0, house 0 and 0 held (why)]");
         accept(request(1001, "50"));
-        assertThat(exchange.machine.state().assets.get(DEC).supply).isEqualTo(d("200"));
+        assertThat(exchange.machine.state().assets.get(DEC).supply()).isEqualTo(d("200"));
     }
 
     @Test
