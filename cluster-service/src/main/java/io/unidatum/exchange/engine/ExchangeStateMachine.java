@@ -109,7 +109,6 @@ public final class ExchangeStateMachine {
         events = new CommandEvents(state, framer, origin);
         final CommandExecutor executor = new CommandExecutor(
                 state,
-                framer,
                 router,
                 new AccessPolicy(state, router, senders),
                 new CommandClearance(state, events, dueWork, execution),

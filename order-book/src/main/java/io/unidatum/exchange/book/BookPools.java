@@ -33,6 +33,17 @@ public final class BookPools {
         denseNodesLeft = denseNodes;
     }
 
+    /**
+     * Prefetches a level, which may be free.
+     *
+     * @param number a value that {@link IndexedOrders#level(int)} has had for any order.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
+     */
+    public long touch(final int number) {
+        final PriceLevel level = numbered[number];
+        return level == null ? 0 : level.number + level.last;
+    }
+
     PriceLevel acquireLevel() {
         final PriceLevel level = levels;
         if (level == null) {

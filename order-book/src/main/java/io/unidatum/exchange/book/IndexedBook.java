@@ -170,9 +170,10 @@ public final class IndexedBook {
      *
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
      * @param sideOrdinal the ordinal of its side.
+     * @param price its price.
      */
-    public void rest(final int order, final int sideOrdinal) {
-        ladders[sideOrdinal].append(order);
+    public void rest(final int order, final int sideOrdinal, final long price) {
+        ladders[sideOrdinal].append(order, price);
     }
 
     /**
@@ -280,16 +281,36 @@ public final class IndexedBook {
     }
 
     /**
-     * Prefetches the level at which an order would rest, or the best opposite one if the order would trade.
+     * Prefetches the part of the price index that {@link #likelyLast} reads.
      *
-     * @param sideOrdinal the ordinal of the order's side.
-     * @param price its limit.
-     * @return the last order of the former level or the first of the latter; {@link IndexedOrders#NONE} if the level
-     *     does not exist or was not found at once.
+     * @param sideOrdinal the ordinal of a side.
+     * @param price any value.
+     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
      */
-    public int touch(final int sideOrdinal, final long price) {
+    public long touchLeaf(final int sideOrdinal, final long price) {
+        return ladders[sideOrdinal].touchLeaf(price);
+    }
+
+    /**
+     * Guesses behind which order a new one would rest, without searching. This serves prefetching only.
+     *
+     * @param sideOrdinal the ordinal of the new order's side.
+     * @param price any value.
+     * @return a resting order, or {@link IndexedOrders#NONE}.
+     */
+    public int likelyLast(final int sideOrdinal, final long price) {
+        return ladders[sideOrdinal].touch(price);
+    }
+
+    /**
+     * Returns the order that a taker would meet first.
+     *
+     * @param sideOrdinal the ordinal of the taker's side.
+     * @return {@link IndexedOrders#NONE} if the opposite side is empty.
+     */
+    public int firstMaker(final int sideOrdinal) {
         final PriceLadder makers = ladders[1 - sideOrdinal];
-        return makers.reaches(price) ? makers.first() : ladders[sideOrdinal].touch(price);
+        return makers.isEmpty() ? IndexedOrders.NONE : makers.first();
     }
 
     PriceLadder ladder(final BookSide side) {

@@ -146,7 +146,8 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
      */
     public void rest(final T order) {
-        core.rest(orders.add(order), order.sideOrdinal);
+        final int index = orders.add(order);
+        core.rest(index, order.sideOrdinal, orders.price(index));
     }
 
     /**

@@ -43,6 +43,11 @@ final class PriceLadder {
         return level == null ? NONE : level.last;
     }
 
+    long touchLeaf(final long price) {
+        final TrieLeaf leaf = trie.recent(price);
+        return leaf == null ? 0 : leaf.prefix;
+    }
+
     PriceLevel worse(final PriceLevel level) {
         return found(trie.after(level.leaf, level.price));
     }
@@ -62,8 +67,7 @@ final class PriceLadder {
     }
 
     /** Puts an order at the back of its level's queue. */
-    void append(final int order) {
-        final long price = orders.price(order);
+    void append(final int order, final long price) {
         final PriceLevel level = getOrAdd(price);
         final long leaves = orders.leaves(order);
         orders.level(order, level.number);

@@ -54,7 +54,7 @@ public final class ChainHash {
         final byte[] array = buffer.byteArray();
         final long end = buffer.addressOffset() + offset + length;
         long hash = previous;
-        for (long address = end - length; address < end; address += 16) {
+        for (long address = end - length; address != end; address += 16) {
             hash = fold(wordAt(array, address) ^ P1, wordAt(array, address + 8) ^ hash);
         }
         Reference.reachabilityFence(buffer);

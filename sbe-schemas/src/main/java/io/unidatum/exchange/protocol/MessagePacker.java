@@ -167,7 +167,7 @@ public final class MessagePacker {
         if (count == 0) {
             throw new IllegalStateException("there is no message to mark");
         }
-        bytes[(int) lastTag] |= (byte) MARKED;
+        putByte(bytes, lastTag, LittleEndian.getUnsignedByte(bytes, (int) lastTag) | MARKED);
     }
 
     /** The array that holds the result from index 0. It is the same for the packer's whole life. */

@@ -25,6 +25,11 @@ public final class MessageUnpacker {
     /** Lets one message run past the end of the input, so that the bounds need checking only between messages. */
     private static final int INPUT_SLACK = 2 * MessagePacker.maxPackedLength(MAX_MESSAGE_LENGTH);
 
+    private static final int COPY_STEP = 64;
+
+    /** Covers the trading commands and their events. */
+    private static final int SHORT_LENGTH = 3 * COPY_STEP;
+
     private static final int INVALID = -1;
     private static final int NIBBLE_BITS = 4;
 
@@ -59,7 +64,8 @@ public final class MessageUnpacker {
         this.maxPackedLength = maxPackedLength;
         input = new byte[maxPackedLength + INPUT_SLACK];
         // Each pair of words takes a control byte, which bounds the output.
-        output = new byte[FIRST_MESSAGE + Math.min(maxCount * MAX_MESSAGE_LENGTH, maxPackedLength * PAIR_LENGTH)];
+        output = new byte
+                [FIRST_MESSAGE + Math.min(maxCount * MAX_MESSAGE_LENGTH, maxPackedLength * PAIR_LENGTH) + SHORT_LENGTH];
         buffer = new UnsafeBuffer(output);
         places = new long[maxCount];
     }
@@ -128,8 +134,25 @@ public final class MessageUnpacker {
         previousInSlot[slot] = place;
         places[index] = place;
         next = to + pairs * PAIR_LENGTH;
-        System.arraycopy(output, offsetOf(previous), output, to, pairs * PAIR_LENGTH);
+        copy(offsetOf(previous), to, pairs * PAIR_LENGTH);
         return changeWords(control, control + pairs, to);
+    }
+
+    /** Copies a message to a later offset. A short one takes the following bytes along, which saves the branches. */
+    private void copy(final int from, final int to, final int length) {
+        if (length > SHORT_LENGTH) {
+            System.arraycopy(output, from, output, to, length);
+            return;
+        }
+        copyStep(from, to);
+        copyStep((long) from + COPY_STEP, (long) to + COPY_STEP);
+        copyStep((long) from + 2 * COPY_STEP, (long) to + 2 * COPY_STEP);
+    }
+
+    private void copyStep(final long from, final long to) {
+        for (int i = 0; i < COPY_STEP; i += Long.BYTES) {
+            putLong(output, to + i, getLong(output, from + i));
+        }
     }
 
     /** Changes those words of a copy of the previous message that have data bytes. Most words have none. */
@@ -159,7 +182,6 @@ public final class MessageUnpacker {
         return (int) data;
     }
 
-    /** Keeps 1 to 8 of the low bytes of a word. */
     private static int offsetOf(final long place) {
         return (int) (place >>> Integer.SIZE);
     }

@@ -7,7 +7,7 @@ package io.unidatum.exchange.protocol;
  * <p>Products use 128-bit intermediates; sums saturate at plus or minus (2<sup>63</sup> - 1). Does not allocate. Not
  * thread safe.
  */
-public final class Position {
+public class Position {
     private long quantity;
     private long cost;
     private long realised;

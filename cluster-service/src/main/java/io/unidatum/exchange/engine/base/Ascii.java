@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 public final class Ascii {
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
     private static final long BELOW_HIGH_BITS = ~HIGH_BITS;
+
     private static final int LAST_CHARACTER = 56;
 
     private Ascii() {}
@@ -32,12 +33,22 @@ public final class Ascii {
      * Returns 0 if a little-endian word consists of printable characters followed by zero padding, and the first byte
      * of the next word does not end that padding.
      */
-    public static long faults(final long word, final long next) {
+    private static long faults(final long word, final long next) {
         final long used = word + BELOW_HIGH_BITS;
         final long belowSpace = used ^ word + 0x6060_6060_6060_6060L;
         final long delete = word + 0x0101_0101_0101_0101L;
         final long beforeUsed = (word >>> Byte.SIZE | next << LAST_CHARACTER) + BELOW_HIGH_BITS;
         return (word | belowSpace | delete | beforeUsed & ~used) & HIGH_BITS;
+    }
+
+    /** Whether a word consists of eight printable characters. */
+    static boolean isFull(final long word) {
+        return ((word - 0x2020_2020_2020_2020L | word + 0x0101_0101_0101_0101L) & HIGH_BITS) == 0;
+    }
+
+    /** Whether a word consists of printable characters followed by zero padding, and all later words are zero. */
+    static boolean isEnd(final long word, final long laterWords) {
+        return (faults(word, 0) | laterWords) == 0;
     }
 
     /**

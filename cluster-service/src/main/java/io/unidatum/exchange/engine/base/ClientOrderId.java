@@ -89,12 +89,17 @@ public final class ClientOrderId {
 
     /** Whether the id is zero-padded printable ASCII, possibly empty. */
     public boolean isPrintable() {
-        return (Ascii.faults(w0, w1)
-                        | Ascii.faults(w1, w2)
-                        | Ascii.faults(w2, w3)
-                        | Ascii.faults(w3, w4)
-                        | Ascii.faults(Integer.toUnsignedLong(w4), 0))
-                == 0;
+        final long last = Integer.toUnsignedLong(w4);
+        if (!Ascii.isFull(w0)) {
+            return Ascii.isEnd(w0, w1 | w2 | w3 | last);
+        }
+        if (!Ascii.isFull(w1)) {
+            return Ascii.isEnd(w1, w2 | w3 | last);
+        }
+        if (!Ascii.isFull(w2)) {
+            return Ascii.isEnd(w2, w3 | last);
+        }
+        return Ascii.isFull(w3) ? Ascii.isEnd(last, 0) : Ascii.isEnd(w3, last);
     }
 
     /** Whether the client supplied no id. */

@@ -31,17 +31,20 @@ public final class Divisor {
 
     /** Whether a value is a non-negative multiple of the size. */
     public boolean divides(final long value) {
-        return isQuotient(exactQuotient(value));
+        return isQuotient(divideExactly(value));
     }
 
     /** Returns {@code value / size} for any value, quickly if the size {@link #divides} it. */
     public long divide(final long value) {
-        final long quotient = exactQuotient(value);
+        final long quotient = divideExactly(value);
         return isQuotient(quotient) ? quotient : value / size;
     }
 
-    /** Maps the multiples of the size to their quotients and, as it is a bijection, all other values elsewhere. */
-    private long exactQuotient(final long value) {
+    /**
+     * Returns {@code value / size} for a value that the size {@link #divides}. As this is a bijection, it maps all
+     * other values to numbers that are not quotients.
+     */
+    public long divideExactly(final long value) {
         return Long.rotateRight(value * inverseOfOddPart, trailingZeros);
     }
 

@@ -4,6 +4,7 @@ import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.KeyedHash;
+import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.protocol.ChainHash;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
@@ -59,6 +60,7 @@ public final class Command {
     private long requestIdHigh;
     private long requestIdLow;
     private long account;
+    private int knownAccount;
     private long actor;
     private long connectionId;
     private long validUntil;
@@ -91,6 +93,7 @@ public final class Command {
         offset = sourceOffset;
         length = sourceLength;
         now = time;
+        knownAccount = RecordTable.NONE;
         if (sourceLength < HEADER_END) {
             readTruncated();
             return false;
@@ -287,6 +290,15 @@ public final class Command {
         return account;
     }
 
+    /** The record of the {@link #account} if that has been found already, and otherwise NO_ACCOUNT. */
+    public int knownAccount() {
+        return knownAccount;
+    }
+
+    public void knownAccount(final int record) {
+        knownAccount = record;
+    }
+
     public long actor() {
         return actor;
     }
@@ -324,7 +336,6 @@ public final class Command {
         session.role(value);
     }
 
-    /** Returns whether the message has the schema of commands, and room for its block. */
     private void readTruncated() {
         messageHeader = length < BLOCK ? 0 : getLong(bytes, offset);
         traits = 0;

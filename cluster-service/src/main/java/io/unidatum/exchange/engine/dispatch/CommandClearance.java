@@ -44,7 +44,7 @@ public final class CommandClearance {
     }
 
     private void clear(final Command command) {
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         if (account == NO_ACCOUNT) {
             return;
         }

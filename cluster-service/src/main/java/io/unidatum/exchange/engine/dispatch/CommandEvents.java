@@ -5,6 +5,7 @@ import io.unidatum.exchange.engine.events.OriginWriter;
 import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.SpendingLimitRegistry;
 
 /** Begins and ends the events of one command, or of one run of actions that the exchange itself initiates. */
@@ -24,8 +25,15 @@ public final class CommandEvents {
     }
 
     void begin(final Command command) {
+        state.countCommand();
         origin.set(command);
         framer.begin(command.now(), state.encodingVersion());
+    }
+
+    /** Gives an outcome the sequences of the command's events so far. */
+    void report(final Outcome outcome) {
+        outcome.firstSequence(framer.firstOfCommand());
+        outcome.lastSequence(framer.lastOfCommand());
     }
 
     /** Begins events that no command has caused. */
@@ -36,7 +44,9 @@ public final class CommandEvents {
 
     /** Reports the spending limits that have changed, and ends the events. */
     public void end() {
-        spendingLimits.announce(spendingEvents);
+        if (spendingLimits.isAnyTouched()) {
+            spendingLimits.announce(spendingEvents);
+        }
         framer.end();
     }
 }

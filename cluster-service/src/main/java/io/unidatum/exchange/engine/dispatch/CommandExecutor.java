@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.dispatch.RequestAdmission.Verdict;
-import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.TriggerCascade;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -17,7 +16,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Takes one command through the checks that all commands share, recognises a retry, and runs its handler. */
 public final class CommandExecutor {
     private final ExchangeState state;
-    private final JournalFramer framer;
+
     private final CommandRouter router;
     private final AccessPolicy access;
     private final RequestAdmission admission;
@@ -27,14 +26,13 @@ public final class CommandExecutor {
 
     public CommandExecutor(
             final ExchangeState state,
-            final JournalFramer framer,
             final CommandRouter router,
             final AccessPolicy access,
             final CommandClearance clearance,
             final TriggerCascade cascade,
             final CommandEvents events) {
         this.state = state;
-        this.framer = framer;
+
         this.router = router;
         this.access = access;
         this.admission = new RequestAdmission(state);
@@ -140,16 +138,13 @@ public final class CommandExecutor {
     }
 
     private RejectReason run(final Command command, final Outcome outcome) {
-
-        state.countCommand();
         events.begin(command);
         final RejectReason reason = router.handle(command, outcome);
-        outcome.lastSequence(framer.lastOfCommand());
+        outcome.reject(reason);
+        events.report(outcome);
         if (cascade.hasWork()) {
             runCascade(command, outcome);
         }
-        outcome.rejectReason(reason.value());
-        outcome.firstSequence(framer.firstOfCommand());
         events.end();
         return reason;
     }
@@ -160,10 +155,12 @@ public final class CommandExecutor {
         } else {
             cascade.run();
         }
+        final long lastOfHandler = outcome.lastSequence();
+        events.report(outcome);
         // Clients count the orders of a mass cancel from its sequences, so these exclude follow-on events in lists.
-        if (command.templateId() != MassCancelDecoder.TEMPLATE_ID
-                && command.templateId() != FirmMassCancelDecoder.TEMPLATE_ID) {
-            outcome.lastSequence(framer.lastOfCommand());
+        if (command.templateId() == MassCancelDecoder.TEMPLATE_ID
+                || command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID) {
+            outcome.lastSequence(lastOfHandler);
         }
     }
 }

@@ -356,12 +356,12 @@ public final class CommandRouter {
                 || command.reducesRisk()) {
             return false;
         }
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         return account != NO_ACCOUNT && state.connections.get(account, command.connectionId()) == null;
     }
 
     private long masterOf(final Command command) {
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         return account == NO_ACCOUNT ? command.account() : state.accounts.id(state.accounts.master(account));
     }
 

@@ -121,13 +121,15 @@ public final class GroupExecutor {
 
     private void decode(final long epoch, final long firstNumber, final int from, final int size) {
         final MessageUnpacker unpacked = commands;
+        final Command[] decoded = window;
         final long now = state.time();
         for (int i = 0; i < size; i++) {
             final int index = from + i;
-            final Command command = window[i];
+            final Command command = decoded[i];
             final boolean isMarked = unpacked.isMarked(index);
             command.readNext(unpacked.offset(index), unpacked.length(index), now);
             command.identifyInGroup(epoch, firstNumber + index, isMarked);
+            lookahead.add(command);
         }
     }
 

@@ -111,7 +111,7 @@ final class RequestAdmission {
 
     /** The id of the master of the command's account; 0 if the account is unknown. */
     long firmOf(final Command command) {
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         return account == NO_ACCOUNT ? 0 : state.accounts.id(state.accounts.master(account));
     }
 

@@ -54,15 +54,15 @@ public final class OrderEvents {
         this.origin = origin;
     }
 
-    /** Writes an acceptance after the hold was placed in the given balance. */
-    public void accepted(final int order, final Instrument instrument, final int balance) {
+    /** Writes an acceptance after the hold was placed, with the amounts of that balance. */
+    public void accepted(final int order, final Instrument instrument, final long available, final long held) {
         final MessagePacker to = origin.begin(
                 framer, OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_0);
         final int account = orders.account(order);
         to.put(2, orders.id(order), accounts.id(account));
         to.put(3, accounts.nextSequence(account), instrument.price(orders.price(order)));
-        to.put(4, instrument.quantity(orders.leaves(order)), accounts.availableAt(balance));
-        to.put(5, accounts.heldAt(balance), instrument.id | at(4, orders.makerRate(order)));
+        to.put(4, instrument.quantity(orders.leaves(order)), available);
+        to.put(5, held, instrument.id | at(4, orders.makerRate(order)));
         putTermsAndClientId(to, order);
     }
 

@@ -118,6 +118,7 @@ public final class Exits {
     private void queue(final long orderId) {
         queued.offerLong(orderId);
         hasQueued = true;
+        execution.cascade().onExitQueued();
     }
 
     private void applyQueued(final Outcome outcome) {

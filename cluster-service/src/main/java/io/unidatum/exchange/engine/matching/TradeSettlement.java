@@ -247,7 +247,7 @@ public final class TradeSettlement implements IndexedListener {
     private AccountPosition fillPosition(
             final int order, final Instrument instrument, final long quantity, final long notional) {
         final AccountPosition position = state.positions.obtain(orders.account(order), instrument);
-        position.position.fill(orders.isBuy(order), quantity, notional);
+        position.fill(orders.isBuy(order), quantity, notional);
         state.positions.recount(position);
         return position;
     }

@@ -39,6 +39,7 @@ public final class TriggerCascade {
     private Instrument first;
 
     private Instrument last;
+    private boolean hasWork;
 
     TriggerCascade(
             final ExchangeState state,
@@ -80,6 +81,7 @@ public final class TriggerCascade {
         if (instrument.inCascade() || !(instrument.triggers.hasElected() || instrument.triggers.hasStandby())) {
             return;
         }
+        hasWork = true;
         instrument.inCascade(true);
         if (last == null) {
             first = instrument;
@@ -91,7 +93,12 @@ public final class TriggerCascade {
 
     /** Whether {@link #run} may have anything to do. */
     public boolean hasWork() {
-        return first != null || exits.hasQueued();
+        return hasWork;
+    }
+
+    /** Notes that {@link Exits} has queued an update. */
+    void onExitQueued() {
+        hasWork = true;
     }
 
     /** Drains the queues of all instruments whose status allows triggered orders to execute. */
@@ -105,6 +112,7 @@ public final class TriggerCascade {
         if (first != null) {
             drain(outcome);
         }
+        hasWork = exits.hasQueued();
     }
 
     private void drain(final Outcome outcome) {

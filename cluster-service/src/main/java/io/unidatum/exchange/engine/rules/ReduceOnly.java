@@ -15,7 +15,7 @@ public final class ReduceOnly {
         if (position == null) {
             return 0;
         }
-        final long quantity = position.position.quantity();
+        final long quantity = position.quantity();
         return Math.max(0, orders.isBuy(order) ? -quantity : quantity) / orders.instrument(order).lotSize;
     }
 }

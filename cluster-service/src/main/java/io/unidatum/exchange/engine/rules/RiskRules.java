@@ -139,7 +139,7 @@ public final class RiskRules {
             final AccountPosition part =
                     state.positions.get(i < 0 ? account : details.subAccounts(account)[i], instrument);
             if (part != null) {
-                now = Position.add(now, buy ? part.position.quantity() : -part.position.quantity());
+                now = Position.add(now, buy ? part.quantity() : -part.quantity());
                 openLots = Money.addSaturating(openLots, buy ? part.openBuyLots() : part.openSellLots());
             }
         }

@@ -55,7 +55,7 @@ final class ProtectionSnapshotReader {
         final Instrument instrument = state.instruments.get(position.instrumentId());
         check(account != NO_ACCOUNT && instrument != null, "a position refers to an unknown account or instrument");
         final AccountPosition restored = state.positions.obtain(account, instrument);
-        restored.position.set(position.quantity(), position.cost(), position.realised());
+        restored.set(position.quantity(), position.cost(), position.realised());
         state.positions.recount(restored);
         if (position.hasLimits() == BooleanType.TRUE) {
             rules.set(

@@ -96,13 +96,13 @@ public final class AccountOrderLists {
     }
 
     private void append(final int account, final int order) {
-        makeRoomFor(order);
         final int last = accounts.lastOrder(account);
+        accounts.lastOrder(account, order);
+        accounts.firstOrder(account, ifNone(last, order, accounts.firstOrder(account)));
+        makeRoomFor(order);
         links[predecessor(order)] = last;
         links[successor(order)] = NO_ORDER;
         links[successor(last)] = order;
-        accounts.lastOrder(account, order);
-        accounts.firstOrder(account, ifNone(last, order, accounts.firstOrder(account)));
     }
 
     private void insert(final int account, final int order) {

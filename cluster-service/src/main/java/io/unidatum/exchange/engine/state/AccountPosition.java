@@ -3,10 +3,9 @@ package io.unidatum.exchange.engine.state;
 import io.unidatum.exchange.protocol.Position;
 
 /** An account's state in one instrument: position, risk limits, open quantities and quotes. */
-public final class AccountPosition {
+public final class AccountPosition extends Position {
     public final int account;
     public final Instrument instrument;
-    public final Position position = new Position();
 
     private RiskLimits limits;
     private long openBuyLots;
@@ -72,12 +71,12 @@ public final class AccountPosition {
     }
 
     /** Whether this position can be omitted from snapshots. */
-    boolean isBlank() {
+    boolean hasNoState() {
         return protection == null && !hasPositionOrLimits();
     }
 
     public boolean hasPositionOrLimits() {
-        return limits != null || !position.isBlank();
+        return limits != null || !isBlank();
     }
 
     /** Returns the quotes, which exist from now on. */

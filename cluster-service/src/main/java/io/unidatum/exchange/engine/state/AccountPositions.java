@@ -60,7 +60,7 @@ public final class AccountPositions {
 
     /** Updates the counts. Call this after obtaining a position, or changing whether it is blank or has orders. */
     public void recount(final AccountPosition position) {
-        if (position.isCounted == position.isBlank()) {
+        if (position.isCounted == position.hasNoState()) {
             position.isCounted = !position.isCounted;
             final int change = position.isCounted ? 1 : -1;
             details.countPositions(position.account, change);
@@ -94,7 +94,7 @@ public final class AccountPositions {
     public List<AccountPosition> sorted() {
         final List<AccountPosition> sorted = new ArrayList<>();
         byKey.forEachLong((key, position) -> {
-            if (!position.isBlank()) {
+            if (!position.hasNoState()) {
                 sorted.add(position);
             }
         });

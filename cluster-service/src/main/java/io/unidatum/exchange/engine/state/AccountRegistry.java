@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 
+import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Arrays;
@@ -39,6 +40,12 @@ public final class AccountRegistry extends AccountBalances {
         return barrier.preserveAccount(find(id));
     }
 
+    /** As {@link #get(long)}, for the account of a command. Accounts are never removed, so one look-up suffices. */
+    public int of(final Command command) {
+        final int known = command.knownAccount();
+        return barrier.preserveAccount(known == NO_ACCOUNT ? find(command.account()) : known);
+    }
+
     /** Finds an account only to read it. */
     public int find(final long id) {
         if (id < 0 || id >= PAGED_IDS) {
@@ -51,6 +58,11 @@ public final class AccountRegistry extends AccountBalances {
     /** Finds a customer's account; NO_ACCOUNT if the id is reserved or unknown. */
     public int customer(final long id) {
         return id < ReservedAccounts.FIRST_CUSTOMER ? NO_ACCOUNT : get(id);
+    }
+
+    /** As {@link #customer(long)}, for the account of a command. */
+    public int customerOf(final Command command) {
+        return command.account() < ReservedAccounts.FIRST_CUSTOMER ? NO_ACCOUNT : of(command);
     }
 
     public static RejectReason nonCustomerReason(final long id) {

@@ -15,6 +15,9 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  */
 public final class CapacityRules {
     private final ExchangeState state;
+    private final AccountRegistry accounts;
+    private final OpenOrders openOrders;
+    private final AccountPositions positions;
 
     /** Each resource's limit minus its reserved part, indexed by the resource's ordinal. */
     private final long[] unreserved = new long[Resource.values().length];
@@ -29,6 +32,9 @@ public final class CapacityRules {
 
     CapacityRules(final ExchangeState state) {
         this.state = state;
+        this.accounts = state.accounts;
+        this.openOrders = state.openOrders;
+        this.positions = state.positions;
         limits(Capacity.MAXIMUM);
     }
 
@@ -57,10 +63,10 @@ public final class CapacityRules {
 
     public long usage(final Resource resource) {
         return switch (resource) {
-            case ORDERS -> state.openOrders.size();
-            case ACCOUNTS -> state.accounts.size();
-            case BALANCES -> state.accounts.totalBalanceCount();
-            case POSITIONS -> state.positions.size();
+            case ORDERS -> openOrders.size();
+            case ACCOUNTS -> accounts.size();
+            case BALANCES -> accounts.totalBalanceCount();
+            case POSITIONS -> positions.size();
             case API_KEYS -> state.apiKeys.size();
             case SPENDING_LIMITS -> state.spendingLimits.size();
             case CONNECTIONS -> state.connections.size();
@@ -78,7 +84,7 @@ public final class CapacityRules {
     /**
      * Checks that there is room for more items.
      *
-     * @param account the account whose firm would hold them; null if no firm's share applies.
+     * @param account the account whose firm would hold them; NO_ACCOUNT if no firm's share applies.
      * @param more the net change, which always passes unless it is positive.
      */
     public RejectReason check(final Resource resource, final int account, final int more) {
@@ -94,7 +100,7 @@ public final class CapacityRules {
         }
         final boolean fits = after <= limits.get(resource)
                 && (account == NO_ACCOUNT
-                        || heldByFirm(resource, state.accounts.master(account)) + more <= limits.share(resource));
+                        || heldByFirm(resource, accounts.master(account)) + more <= limits.share(resource));
         return fits ? RejectReason.NONE : refusal(resource);
     }
 
@@ -103,10 +109,10 @@ public final class CapacityRules {
      * the balance that a fill could create.
      */
     public RejectReason checkOrders(final int account, final Instrument instrument, final int more) {
-        if (!state.accounts.mayOpen(account, more)) {
+        if (!accounts.mayOpen(account, more)) {
             return RejectReason.TOO_MANY_OPEN_ORDERS;
         }
-        final long after = (long) state.openOrders.size() + more;
+        final long after = (long) openOrders.size() + more;
         final RejectReason reason = more <= 0 || after <= unreservedOrders
                 ? RejectReason.NONE
                 : checkReserve(Resource.ORDERS, after, account, more);
@@ -119,25 +125,24 @@ public final class CapacityRules {
      */
     public RejectReason checkFill(final int account, final Instrument instrument) {
         final RejectReason reason = checkPosition(account, instrument);
-        if (reason != RejectReason.NONE || state.accounts.totalBalanceCount() < unreservedBalances) {
+        if (reason != RejectReason.NONE || accounts.totalBalanceCount() < unreservedBalances) {
             return reason;
         }
-        return checkBalance(
-                account, state.accounts.holds(account, instrument.base) ? instrument.quote : instrument.base);
+        return checkBalance(account, accounts.holds(account, instrument.base) ? instrument.quote : instrument.base);
     }
 
     /** Checks that the account has a position in the instrument, or that there is room for one. */
     public RejectReason checkPosition(final int account, final Instrument instrument) {
-        if (state.positions.size() < unreservedPositions) {
+        if (positions.size() < unreservedPositions) {
             return RejectReason.NONE;
         }
-        final AccountPosition position = state.positions.get(account, instrument);
-        return position == null || position.isBlank() ? check(Resource.POSITIONS, account, 1) : RejectReason.NONE;
+        final AccountPosition position = positions.get(account, instrument);
+        return position == null || position.hasNoState() ? check(Resource.POSITIONS, account, 1) : RejectReason.NONE;
     }
 
     /** Checks that the account has a balance in the asset, or that there is room for one. */
     public RejectReason checkBalance(final int account, final Asset asset) {
-        return state.accounts.holds(account, asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
+        return accounts.holds(account, asset) ? RejectReason.NONE : check(Resource.BALANCES, account, 1);
     }
 
     /**
@@ -170,9 +175,9 @@ public final class CapacityRules {
 
     private int held(final Resource resource, final int account) {
         return switch (resource) {
-            case ORDERS -> state.accounts.openOrders(account);
+            case ORDERS -> accounts.openOrders(account);
             case ACCOUNTS -> 1;
-            case BALANCES -> state.accounts.balanceCount(account);
+            case BALANCES -> accounts.balanceCount(account);
             case POSITIONS -> state.details.positionCount(account);
             case API_KEYS -> state.details.apiKeyCount(account);
             case SPENDING_LIMITS -> state.details.spendingLimitCount(account);

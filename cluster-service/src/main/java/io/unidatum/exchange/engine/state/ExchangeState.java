@@ -40,7 +40,7 @@ public final class ExchangeState extends VersionGates {
     public final Purges purges = new Purges(deadlines);
     public final OverdueOrders overdue = new OverdueOrders(this);
     public final JournalRetention retention = new JournalRetention();
-    public final CapacityRules capacity = new CapacityRules(this);
+    public final CapacityRules capacity;
     public final FixedText clusterName = new FixedText();
     public final KeyedHash hashing;
     public final RequestStore requests;
@@ -57,6 +57,7 @@ public final class ExchangeState extends VersionGates {
     public ExchangeState(final int maxRememberedRequests, final long hashKey) {
         hashing = new KeyedHash(hashKey);
         openOrders = new OpenOrders(orders, accounts, hashing, accountOrders, positions, openQuantities, barrier);
+        capacity = new CapacityRules(this);
         requests = new RequestStore(maxRememberedRequests, hashing, barrier);
     }
 

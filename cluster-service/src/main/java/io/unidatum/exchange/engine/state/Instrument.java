@@ -233,7 +233,7 @@ public final class Instrument implements Timed {
     /** Puts an order at the back of its price level. The caller writes OrderRested next. */
     public void rest(final int order) {
         onQueued(order);
-        book.rest(order, orders.sideOrdinal(order));
+        book.rest(order, orders.sideOrdinal(order), orders.price(order));
     }
 
     /** Notes that the instrument's next event puts an order at the back of its price level. */
@@ -248,7 +248,7 @@ public final class Instrument implements Timed {
      *     of later orders because orders cannot outnumber the past events.
      */
     public void restore(final int order, final long publicId) {
-        book.rest(order, orders.sideOrdinal(order));
+        book.rest(order, orders.sideOrdinal(order), orders.price(order));
         orders.priority(order, publicId == 0 ? ++restoredOrders : publicId);
     }
 
@@ -286,6 +286,20 @@ public final class Instrument implements Timed {
     public void forgetTraded() {
         lowestTraded = Long.MAX_VALUE;
         highestTraded = 0;
+    }
+
+    /** Prefetches this object, by fields that lie in different cache lines. */
+    public long touch() {
+        return tickSize + lastPrice + highestTraded + baseSlot + (purge == null ? 0 : 1);
+    }
+
+    /** Prefetches the parts that every new order reads. */
+    public long touchParts() {
+        return tick.maxQuotient
+                + lot.maxQuotient
+                + triggers.lotsToRest(0)
+                + book.openQuantity(0)
+                + book.openQuantity(1);
     }
 
     /** Returns the collar's reference price, which is the last price when a command first asks for it. */

@@ -15,7 +15,7 @@ public final class InstrumentRegistry {
     private static final int DIRECT_IDS = 1 << 12;
 
     private final Instrument[] direct = new Instrument[DIRECT_IDS];
-    private final BookPools bookPools = new BookPools();
+    final BookPools bookPools = new BookPools();
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Instrument> byAssets = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Instrument> sorted = new TreeMap<>();

@@ -19,6 +19,7 @@ public final class OpenOrders {
     private final AccountPositions positions;
     private final OpenQuantities quantities;
     private final SnapshotBarrier barrier;
+    private int size;
 
     OpenOrders(
             final OrderRecords orders,
@@ -39,16 +40,16 @@ public final class OpenOrders {
     }
 
     public int size() {
-        return byId.size();
+        return size;
     }
 
-    /** The account's open order; null if the id is unknown or another account's. */
+    /** The account's open order; NO_ORDER if the id is unknown or another account's. */
     public int get(final int account, final long orderId) {
-        final int order = get(orderId);
-        return order == NO_ORDER || orders.account(order) != account ? NO_ORDER : order;
+        final int order = byId.find(orders, orderId);
+        return order == NO_ORDER || orders.account(order) != account ? NO_ORDER : barrier.preserveOrder(order);
     }
 
-    /** An open order of any account; null if the id is unknown. */
+    /** An open order of any account; NO_ORDER if the id is unknown. */
     public int get(final long orderId) {
         return barrier.preserveOrder(byId.find(orders, orderId));
     }
@@ -73,7 +74,7 @@ public final class OpenOrders {
         return name.orderId() != 0 ? get(account, name.orderId()) : get(account, name.clientOrderId());
     }
 
-    /** Returns the order that most likely has this id, or null; see {@code Lookahead}. */
+    /** Returns the order that most likely has this id, or NO_ORDER; see {@code Lookahead}. */
     public int likely(final long orderId) {
         return byId.likely(orderId);
     }
@@ -81,6 +82,13 @@ public final class OpenOrders {
     /** The index by client order id, exposed for {@code Lookahead}. */
     public HashIndex byClientIdIndex() {
         return byClientId;
+    }
+
+    /** Prefetches what removing the order in a record would change. The record may be free or NO_ORDER. */
+    public long touchEntries(final int record) {
+        return orders.touchNeighbours(record)
+                + byId.likely(orders.likelyId(record))
+                + byClientId.touch(orders.likelyClientHash(record));
     }
 
     /** Visits all open orders in an unspecified order. */
@@ -93,14 +101,16 @@ public final class OpenOrders {
     }
 
     public void add(final int order) {
-        byAccount.add(orders.account(order), order, orders.id(order));
-        index(order);
+        final int account = orders.account(order);
+        final long id = orders.id(order);
+        index(account, order);
+        byAccount.add(account, order, id);
     }
 
     /** Adds an order from a snapshot. The caller must call {@link AccountOrderLists#sort} after loading all orders. */
     public void restore(final int order) {
+        index(orders.account(order), order);
         byAccount.restore(orders.account(order), order);
-        index(order);
     }
 
     public void remove(final int order) {
@@ -108,6 +118,7 @@ public final class OpenOrders {
         final int clientHash = orders.clientHash(order);
         final boolean isQuote = orders.has(order, OrderFlag.MASS_QUOTE);
         final boolean isLimited = accounts.isLimited(account);
+        size--;
         orders.markClosed(order);
         accounts.countOpenOrders(account, -1);
         byAccount.remove(account, order);
@@ -123,14 +134,14 @@ public final class OpenOrders {
         }
     }
 
-    private void index(final int order) {
-        final int account = orders.account(order);
+    private void index(final int account, final int order) {
         final int clientHash = orders.clientHash(order);
         final boolean isQuote = orders.has(order, OrderFlag.MASS_QUOTE);
         final boolean isLimited = accounts.isLimited(account);
         accounts.countOpenOrders(account, 1);
         byId.add(orders, order);
         orders.markOpen(order);
+        byId.makeRoomFor(orders, ++size);
         if (clientHash != ClientOrderId.NO_HASH) {
             byClientId.add(clientHash, order);
         }

@@ -14,19 +14,16 @@ final class OrderIndex {
     /** Log2 of the number of consecutive ids that share a block of buckets. */
     private static final int BLOCK_BITS = 8;
 
-    private final KeyedHash hashing;
+    private static final int MIN_BUCKETS_PER_ORDER = 4;
+
+    private final long multiplier;
     private int[] buckets = new int[INITIAL_CAPACITY];
-    private int size;
 
     OrderIndex(final KeyedHash hashing) {
-        this.hashing = hashing;
+        multiplier = hashing.of(1, 0) | 1;
     }
 
-    int size() {
-        return size;
-    }
-
-    /** The open order with an id; null if there is none. */
+    /** The open order with an id; NO_ORDER if there is none. */
     int find(final OrderRecords orders, final long id) {
         int order = likely(id);
         while (order != NO_ORDER && orders.id(order) != id) {
@@ -35,17 +32,23 @@ final class OrderIndex {
         return order;
     }
 
-    /** Returns the order that most likely has this id, or null, without reading any order. */
+    /** Returns the order that most likely has this id, or NO_ORDER, without reading any order. */
     int likely(final long id) {
         return buckets[bucket(id)];
     }
 
     /** Adds an order that has not been marked as open yet. */
     void add(final OrderRecords orders, final int order) {
-        if (++size > buckets.length / 2) {
+        final int bucket = bucket(orders.id(order));
+        orders.nextInBucket(order, buckets[bucket]);
+        buckets[bucket] = order;
+    }
+
+    /** Grows if necessary. Call this after each addition, once the order has been marked as open. */
+    void makeRoomFor(final OrderRecords orders, final int count) {
+        if (count > buckets.length / MIN_BUCKETS_PER_ORDER) {
             grow(orders);
         }
-        link(orders, order);
     }
 
     void remove(final OrderRecords orders, final int order) {
@@ -59,13 +62,6 @@ final class OrderIndex {
             }
             orders.nextInBucket(before, orders.nextInBucket(order));
         }
-        size--;
-    }
-
-    private void link(final OrderRecords orders, final int order) {
-        final int bucket = bucket(orders.id(order));
-        orders.nextInBucket(order, buckets[bucket]);
-        buckets[bucket] = order;
     }
 
     /** Reads the orders in the sequence of their records. Following the chains would miss the cache for each. */
@@ -73,13 +69,14 @@ final class OrderIndex {
         buckets = new int[2 * buckets.length];
         for (int record = orders.firstRecord(); record < orders.endRecord(); record = orders.recordAfter(record)) {
             if (orders.holdsOpenOrder(record)) {
-                link(orders, record);
+                add(orders, record);
             }
         }
     }
 
-    /** The hash is keyed, so that a client cannot build a long chain by choosing which orders to keep. */
+    /** The multiplier is secret, so that a client cannot build a long chain by choosing which orders to keep. */
     private int bucket(final long id) {
-        return (int) (hashing.of(id >>> BLOCK_BITS, 0) + id) & buckets.length - 1;
+        final long mixed = Long.reverseBytes((id >>> BLOCK_BITS) * multiplier) * multiplier;
+        return (int) ((mixed >>> Integer.SIZE) + id) & buckets.length - 1;
     }
 }

@@ -4,7 +4,6 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.IndexedOrders;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.ClientOrderId;
-import io.unidatum.exchange.engine.base.HashIndex;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -501,12 +500,39 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
         return getUnchecked(record, LEAVES) + getUnchecked(record, CLIENT_ID);
     }
 
-    /** Prefetches what removing the order in a record would change. Call {@link #touch} first. */
-    public long touchNeighbours(final int record, final HashIndex byClientId) {
+    /** Prefetches the orders before and behind that of a record in its queue. Call {@link #touch} first. */
+    long touchNeighbours(final int record) {
         final long queue = getUnchecked(record, QUEUE);
-        return getUnchecked((int) queue, QUEUE)
-                + getUnchecked((int) (queue >>> Integer.SIZE), QUEUE)
-                + byClientId.touch(getUnchecked(record, INDEXES) >> Integer.SIZE);
+        return getUnchecked((int) queue, QUEUE) + getUnchecked((int) (queue >>> Integer.SIZE), QUEUE);
+    }
+
+    /** Prefetches the price level of the order in a record. Call {@link #touch} first. */
+    public long touchLevel(final int record) {
+        return instruments.bookPools.touch((int) getUnchecked(record, STATE));
+    }
+
+    /** Prefetches the instrument of the order in a record, and its book. There must be at least one instrument. */
+    public long touchInstrument(final int record) {
+        final long state = getUnchecked(record, STATE) >>> Integer.SIZE;
+        final Instrument instrument = instruments.inSlot((int) (state >>> INSTRUMENT_SHIFT));
+        return instrument.touch() + instrument.book.openQuantity((int) state & SIDE);
+    }
+
+    /** As {@link #next(int)}, for a record that may be free or NO_ORDER. So are the next three methods. */
+    public int likelyNext(final int record) {
+        return (int) (getUnchecked(record, QUEUE) >>> Integer.SIZE);
+    }
+
+    public int likelyAccount(final int record) {
+        return (int) getUnchecked(record, REFERENCES);
+    }
+
+    long likelyId(final int record) {
+        return getUnchecked(record, ID);
+    }
+
+    int likelyClientHash(final int record) {
+        return (int) (getUnchecked(record, INDEXES) >>> Integer.SIZE);
     }
 
     private boolean is(final int order, final int bit) {

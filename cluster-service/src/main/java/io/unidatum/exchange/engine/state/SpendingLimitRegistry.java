@@ -137,12 +137,7 @@ public final class SpendingLimitRegistry {
 
     /** Passes each changed limit to the listener. Called at the end of a command. */
     public void announce(final Listener listener) {
-        if (isAnyTouched) {
-            announceTouched(listener);
-        }
-    }
 
-    private void announceTouched(final Listener listener) {
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
             final KeySpendingLimit limit = touched.get(i);
@@ -154,6 +149,11 @@ public final class SpendingLimitRegistry {
         }
         touched.clear();
         isAnyTouched = false;
+    }
+
+    /** Whether {@link #announce} has anything to do. */
+    public boolean isAnyTouched() {
+        return isAnyTouched;
     }
 
     /** Returns a new list of all limits, sorted by key and asset. */

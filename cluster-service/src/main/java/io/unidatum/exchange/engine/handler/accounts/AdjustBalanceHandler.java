@@ -30,7 +30,7 @@ public final class AdjustBalanceHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }

@@ -31,7 +31,7 @@ public final class CreateAccountHandler implements CommandHandler {
         if (command.account() < ReservedAccounts.FIRST_CUSTOMER) {
             return RejectReason.RESERVED_ACCOUNT;
         }
-        if (state.accounts.get(command.account()) != NO_ACCOUNT) {
+        if (state.accounts.of(command) != NO_ACCOUNT) {
             return RejectReason.ALREADY_EXISTS;
         }
         // Only an operator may assign a tier other than 0.

@@ -38,7 +38,7 @@ public final class FirmHandlers {
 
     public RejectReason setSubAccount(final Command command, final Outcome outcome) {
         naming.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int master = state.accounts.customer(command.account());
+        final int master = state.accounts.customerOf(command);
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;
@@ -78,7 +78,7 @@ public final class FirmHandlers {
 
     public RejectReason transfer(final Command command, final Outcome outcome) {
         transfer.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int master = state.accounts.customer(command.account());
+        final int master = state.accounts.customerOf(command);
         final RejectReason reason = checkMaster(command, master);
         if (reason != RejectReason.NONE) {
             return reason;

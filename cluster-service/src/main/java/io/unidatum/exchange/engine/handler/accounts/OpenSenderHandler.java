@@ -48,7 +48,7 @@ public final class OpenSenderHandler implements CommandHandler {
         if (command.account() == 0) {
             return new Sender.Identity(command.principal(), 0, 0, 0);
         }
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         return account == NO_ACCOUNT
                 ? null
                 : new Sender.Identity(

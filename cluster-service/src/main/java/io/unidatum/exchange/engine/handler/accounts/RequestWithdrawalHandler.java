@@ -42,7 +42,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
         if (!Ascii.isAddress(decoder.buffer(), addressOffset, RequestWithdrawalDecoder.addressLength())) {
             return RejectReason.INVALID_ADDRESS;
         }
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }

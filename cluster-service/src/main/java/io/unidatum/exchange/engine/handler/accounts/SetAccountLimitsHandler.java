@@ -33,7 +33,7 @@ public final class SetAccountLimitsHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }

@@ -99,7 +99,7 @@ public final class AmendOrderHandler implements CommandHandler {
         newPrice = decoder.newPrice();
         newQuantity = decoder.newQuantity();
         newStopPrice = decoder.newStopPrice() == AmendOrderDecoder.newStopPriceNullValue() ? 0 : decoder.newStopPrice();
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }

@@ -29,7 +29,7 @@ public final class CancelOrderHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
 
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }

@@ -42,7 +42,7 @@ public final class MassCancelHandler implements CommandHandler {
         final boolean isOperator = command.role() == Role.OPERATOR;
         final boolean isFirm = command.templateId() == FirmMassCancelDecoder.TEMPLATE_ID;
         final boolean isAllAccounts = isOperator && !isFirm && command.account() == 0;
-        final int account = state.accounts.get(command.account());
+        final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT && !isAllAccounts) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }

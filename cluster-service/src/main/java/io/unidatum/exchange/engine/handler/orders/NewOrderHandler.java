@@ -48,7 +48,7 @@ public final class NewOrderHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         draft.read(command);
-        final int account = accounts.customer(command.account());
+        final int account = accounts.customerOf(command);
         final Instrument instrument = state.instruments.get(draft.instrumentId());
         final RejectReason reason = checkForm(command, account, instrument);
         return reason == RejectReason.NONE ? place(command, account, instrument, NO_ORDER, outcome) : reason;
@@ -82,13 +82,15 @@ public final class NewOrderHandler implements CommandHandler {
         if (accounts.isBlocked(account)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
+        final boolean mayBeCharged = accounts.hasSpendingLimits(account);
+        int balance = accounts.balance(account, instrument.heldSlot(draft.sideOrdinal()));
 
         final int order = draft.create(account, instrument, command.now());
-        RejectReason reason = draft.check(order, instrument, command);
+        RejectReason reason = draft.check(order, account, instrument, command);
         if (reason == RejectReason.NONE) {
-            reason = checkCover(order, account, instrument);
+            reason = checkCover(order, balance, instrument);
         }
-        if (reason == RejectReason.NONE && accounts.hasSpendingLimits(account)) {
+        if (reason == RejectReason.NONE && mayBeCharged) {
             reason = checkSpending(order, command);
         }
         if (reason != RejectReason.NONE || command.isTest()) {
@@ -99,15 +101,19 @@ public final class NewOrderHandler implements CommandHandler {
         if (replaced != NO_ORDER) {
             execution.cancel(replaced, CancelReason.USER, null);
             execution.exits().catchUp(outcome);
+            balance = acceptance.balanceOf(order, instrument);
         }
         accounts.countOrder(account, command.now());
-        acceptance.number(order, command, draft.clientOrderId());
-        acceptance.announce(order, instrument);
+        acceptance.identify(order, command, draft.clientOrderId());
+        if (mayBeCharged) {
+            acceptance.charge(order, command);
+        }
+        acceptance.announce(order, instrument, balance);
         execution.begin(order, instrument, outcome);
         return RejectReason.NONE;
     }
 
-    private RejectReason checkCover(final int order, final int account, final Instrument instrument) {
+    private RejectReason checkCover(final int order, final int balance, final Instrument instrument) {
         final long hold = funds.firstHold(order, instrument);
         orders.hold(order, hold);
         if (hold == Money.OVERFLOW) {
@@ -116,7 +122,7 @@ public final class NewOrderHandler implements CommandHandler {
         final int side = orders.sideOrdinal(order);
         final boolean replaces = draft.replaced.count() != 0;
         final long released = replaces ? draft.replaced.released(instrument.heldAsset(side)) : 0;
-        if (accounts.availableAt(accounts.balance(account, instrument.heldSlot(side))) < hold - released) {
+        if (accounts.availableAt(balance) < hold - released) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         final long moreLots = orders.leaves(order) - (replaces ? draft.replaced.lotsToRest(orders.side(order)) : 0);

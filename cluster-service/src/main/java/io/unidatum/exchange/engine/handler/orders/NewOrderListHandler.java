@@ -76,7 +76,7 @@ public final class NewOrderListHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
@@ -150,9 +150,11 @@ public final class NewOrderListHandler implements CommandHandler {
         if (entry != NO_ORDER && orders.has(entry, OrderFlag.PERSISTENT)) {
             return RejectReason.UNSUPPORTED;
         }
-        RejectReason reason = drafts[0].check(members[0], orders.instrument(lead), command);
+        RejectReason reason = drafts[0].check(members[0], orders.account(lead), orders.instrument(lead), command);
         for (int i = 1; i < size && reason == RejectReason.NONE; i++) {
-            reason = entry == NO_ORDER ? drafts[i].check(stop, orders.instrument(lead), command) : checkExit(i);
+            reason = entry == NO_ORDER
+                    ? drafts[i].check(stop, orders.account(lead), orders.instrument(lead), command)
+                    : checkExit(i);
         }
         if (reason != RejectReason.NONE) {
             return reason;

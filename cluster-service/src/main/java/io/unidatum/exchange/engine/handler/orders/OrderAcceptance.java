@@ -74,12 +74,21 @@ public final class OrderAcceptance {
 
     /** Places the order's hold and writes its acceptance events. */
     void announce(final int order, final Instrument instrument) {
+        announce(order, instrument, balanceOf(order, instrument));
+    }
+
+    /** As above, for a caller that has the address of the {@linkplain #balanceOf balance}. */
+    void announce(final int order, final Instrument instrument, final int balance) {
         final boolean isSpecial = orders.isSpecial(order);
-        final int balance = accounts.balance(orders.account(order), instrument.heldSlot(orders.sideOrdinal(order)));
         accounts.holdAt(balance, orders.hold(order));
-        events.accepted(order, instrument, balance);
+        events.accepted(order, instrument, accounts.availableAt(balance), accounts.heldAt(balance));
         if (isSpecial) {
             specialEvents.terms(order);
         }
+    }
+
+    /** Returns the address of the balance in which an order holds funds. */
+    int balanceOf(final int order, final Instrument instrument) {
+        return accounts.balance(orders.account(order), instrument.heldSlot(orders.sideOrdinal(order)));
     }
 }

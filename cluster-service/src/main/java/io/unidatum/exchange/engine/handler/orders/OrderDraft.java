@@ -94,6 +94,10 @@ final class OrderDraft {
         return fields.instrumentId();
     }
 
+    int sideOrdinal() {
+        return fields.sideOrdinal();
+    }
+
     ClientOrderId clientOrderId() {
         return fields.clientOrderId();
     }
@@ -136,8 +140,8 @@ final class OrderDraft {
                 instrument,
                 fields.sideOrdinal(),
                 plainLimit ? plainKind : OrderKind.of(decoder.orderType(), decoder.timeInForce()),
-                instrument.ticks(fields.price()),
-                instrument.lots(fields.quantity()));
+                instrument.tick.divideExactly(fields.price()),
+                instrument.lot.divideExactly(fields.quantity()));
         if (!plainLimit && !NewOrderRules.isPlain(decoder, fields)) {
             addTerms(order, now);
         }
@@ -145,8 +149,8 @@ final class OrderDraft {
     }
 
     /** Checks an order that is to enter the market now, and gives it a price and quantity if it has none. */
-    RejectReason check(final int order, final Instrument instrument, final Command command) {
-        final int account = orders.account(order);
+    RejectReason check(final int order, final int account, final Instrument instrument, final Command command) {
+        final boolean isLimited = accounts.isLimited(account);
         RejectReason reason = RejectReason.NONE;
         if (instrument.isRestricted()) {
             reason = MarketAccess.checkNew(orders, order, replaced.bestFor(order));
@@ -169,7 +173,7 @@ final class OrderDraft {
             reason = checkFlags(order);
         }
 
-        return reason == RejectReason.NONE && accounts.isLimited(account)
+        return reason == RejectReason.NONE && isLimited
                 ? riskRules.check(order, replaced.countedLots(orders.side(order)))
                 : reason;
     }
@@ -257,11 +261,12 @@ final class OrderDraft {
     }
 
     private RejectReason checkRoom(final int order, final int account, final Instrument instrument) {
+        final boolean mayStayOpen = orders.mayRest(order) || orders.isConditional(order);
         final int duplicate = state.openOrders.get(account, clientOrderId());
         if (duplicate != NO_ORDER && !replaced.contains(duplicate)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        if (!orders.mayRest(order) && !orders.isConditional(order)) {
+        if (!mayStayOpen) {
             return replaced.count() == 0 ? state.capacity.checkFill(account, instrument) : RejectReason.NONE;
         }
         final RejectReason room = state.capacity.checkOrders(account, instrument, 1 - replaced.count());

@@ -39,7 +39,7 @@ public final class ReplaceOrderHandler implements CommandHandler {
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
         decoder.wrap(command.buffer(), command.blockOffset(), command.blockLength(), command.version());
-        final int account = state.accounts.customer(command.account());
+        final int account = state.accounts.customerOf(command);
         newOrder.draft.readGroupEntry(command, 0);
         final Instrument instrument = state.instruments.get(newOrder.draft.instrumentId());
         final RejectReason reason = newOrder.checkForm(command, account, instrument);

@@ -157,8 +157,7 @@ class ReduceOnlyTest {
 
     private void assertPosition(final long account, final String quantity, final String cost, final String realised) {
         final ExchangeState state = market.exchange.machine.state();
-        final Position position =
-                state.positions.get(state.accounts.get(account), state.instruments.get(DEC_USD)).position;
+        final Position position = state.positions.get(state.accounts.get(account), state.instruments.get(DEC_USD));
         assertThat(position.quantity()).isEqualTo(d(quantity));
         assertThat(position.cost()).isEqualTo(d(cost));
         assertThat(position.realised()).isEqualTo(d(realised));
