@@ -5,7 +5,6 @@
  *
  * <ul>
  *   <li>{@code dispatch} checks what all commands share, recognises retries and finds a command's handler.
- *   <li>{@code prefetch} loads the data of upcoming commands into the CPU cache.
  *   <li>{@code handler} executes commands, in a subpackage each for orders, accounts and administration.
  *   <li>{@code snapshot} writes and restores the state.
  *   <li>{@code matching} executes, triggers, settles and cancels orders.
@@ -13,8 +12,8 @@
  *   <li>{@code events} encodes what has happened.
  *   <li>{@code state} holds accounts, instruments, orders, deadlines and the outcomes of recent commands.
  *   <li>{@code journal} packs events into frames, and decides how long they are kept.
- *   <li>{@code command} reads a command's headers.
- *   <li>{@code base} has arithmetic, text fields and hash tables.
+ *   <li>{@code command} decodes a command's headers and its most frequent fields.
+ *   <li>{@code base} has arithmetic, text fields, hash tables and tables of records.
  * </ul>
  *
  * <p>Their classes are public only for each other and for tests. Other production code may use this package, and the

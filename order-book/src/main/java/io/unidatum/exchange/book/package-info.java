@@ -2,14 +2,15 @@
  * A standalone limit order book with price-time priority. It is independent of accounts, messages and the cluster, and
  * may depend only on the JDK and Agrona.
  *
- * <p>There are two entry points:
+ * <p>There are three entry points:
  *
  * <ul>
  *   <li>{@link io.unidatum.exchange.book.OrderBook} takes order ids, prices and quantities, and emits events to an
  *       {@link io.unidatum.exchange.book.OrderBookListener}. To replay an order flow on one thread, create a
  *       {@link io.unidatum.exchange.book.PooledOrderBook}.
- *   <li>{@link io.unidatum.exchange.book.MatchingBook} is the core, for callers that keep their own order objects and
- *       id index. The exchange's state machine uses it.
+ *   <li>{@link io.unidatum.exchange.book.MatchingBook} is for callers that keep their own order objects and id index.
+ *   <li>{@link io.unidatum.exchange.book.IndexedBook} is the core, to which the other two adapt. Its orders are records
+ *       that the caller keeps and addresses by index. The exchange's state machine uses it.
  * </ul>
  *
  * <p>Prices and quantities are positive integers in units that the caller chooses. Prices in whole ticks work best,

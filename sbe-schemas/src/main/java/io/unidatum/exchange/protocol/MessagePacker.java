@@ -7,9 +7,11 @@ import static io.unidatum.exchange.protocol.LittleEndian.putInt;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 import org.agrona.BitUtil;
+import org.agrona.UnsafeApi;
 
 /**
  * Packs a series of SBE messages, so that each states only how it differs from the previous message of its type. It
@@ -44,13 +46,16 @@ public final class MessagePacker {
     static final int PAIR_LENGTH = 2 * Long.BYTES;
 
     /**
-     * A slot has the previous message of its type, and that message's length just before it. The additional cache line
-     * also keeps the slots out of each other's cache sets.
+     * A slot has the previous message of its type as native words, and that message's length just before it. The
+     * additional cache line also keeps the slots out of each other's cache sets.
      */
     private static final int SLOT_LENGTH = MAX_MESSAGE_LENGTH + BitUtil.CACHE_LINE_LENGTH;
 
     /** The control byte of a pair that needs all of its bytes. */
     private static final int ALL_BYTES = 0x88;
+
+    private static final long ARRAY_BASE = UnsafeApi.arrayBaseOffset(byte[].class);
+    private static final boolean IS_NATIVE = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
 
     /** The result, followed by the slots. One array takes fewer registers in the code that packs events. */
     private final byte[] bytes;
@@ -141,25 +146,30 @@ public final class MessagePacker {
      * @param first the pair's first eight bytes, as a little-endian word. Bytes beyond the message must be zero.
      */
     public void put(final int pair, final long first, final long second) {
-        final byte[] to = bytes;
-        final long previous = slotStart + (long) pair * PAIR_LENGTH;
-        final long firstChange = first ^ getLong(to, previous);
-        putLong(to, previous, first);
-        putLong(to, limit, firstChange);
+        // The compiler inlines only so many bytecodes into an event's writer, and LittleEndian would triple them.
+        final byte[] to = Objects.requireNonNull(bytes);
+        final long previous = ARRAY_BASE + slotStart + (long) pair * PAIR_LENGTH;
+        final long firstChange = first ^ UnsafeApi.getLong(to, previous);
+        UnsafeApi.putLong(to, previous, first);
+        UnsafeApi.putLong(to, ARRAY_BASE + limit, IS_NATIVE ? firstChange : Long.reverseBytes(firstChange));
         final int firstZeros = Long.numberOfLeadingZeros(firstChange) >>> 3;
-        final long middle = limit - firstZeros;
+        final long middle = limit - firstZeros + Long.BYTES;
 
-        final long secondChange = second ^ getLong(to, previous + Long.BYTES);
-        putLong(to, previous + Long.BYTES, second);
-        putLong(to, middle + Long.BYTES, secondChange);
+        final long secondChange = second ^ UnsafeApi.getLong(to, previous + Long.BYTES);
+        UnsafeApi.putLong(to, previous + Long.BYTES, second);
+        UnsafeApi.putLong(to, ARRAY_BASE + middle, IS_NATIVE ? secondChange : Long.reverseBytes(secondChange));
         final int secondZeros = Long.numberOfLeadingZeros(secondChange) >>> 3;
-        putByte(to, controls + pair, ALL_BYTES - (firstZeros + (secondZeros << 4)));
-        limit = middle - secondZeros + PAIR_LENGTH;
+        UnsafeApi.putByte(to, ARRAY_BASE + controls + pair, (byte) (ALL_BYTES - (firstZeros + (secondZeros << 4))));
+        limit = middle - secondZeros + Long.BYTES;
     }
 
-    /** Copies the message that was added last, as it was before packing. */
+    /** Copies the message that was added last, as it was before packing and with the padding of its last word. */
     public void copyLast(final byte[] target, final int offset) {
-        System.arraycopy(bytes, (int) slotStart, target, offset, getInt(bytes, slotStart - Integer.BYTES));
+        final int length = getInt(bytes, slotStart - Integer.BYTES);
+        Objects.checkFromIndexSize(offset, BitUtil.align(length, Long.BYTES), target.length);
+        for (int at = 0; at < length; at += Long.BYTES) {
+            putLong(target, offset + at, UnsafeApi.getLong(bytes, ARRAY_BASE + slotStart + at));
+        }
     }
 
     /** Marks the message that was added last. */

@@ -8,11 +8,10 @@ import org.agrona.UnsafeApi;
 
 /**
  * Stores records of a fixed number of 64-bit words in flat arrays. A subclass owns the layout of its records, and gives
- * their fields names. There are no references in a record, so the garbage collector has nothing to trace, and no access
- * passes one of its barriers.
+ * their fields names. There are no references in a record, so the garbage collector has nothing to trace.
  *
- * <p>A record is addressed by the index of its first word. The table grows by pages of 4 MiB and never copies a full
- * page, so the pause does not depend on its size. Only the first page starts small.
+ * <p>A record is addressed by the index of its first word. The table grows by pages of 16 MiB and never copies a
+ * full page, so the pause does not depend on its size. Only the first page starts small.
  *
  * <p>Words are accessed without bounds checks, which would take more instructions than the accesses. With assertions
  * enabled, reading or writing a record that is not in use fails. Not thread safe.
@@ -53,7 +52,10 @@ public abstract class RecordTable {
     private final int[] recent = new int[MAX_RECENT];
 
     private long[][] pages = {new long[INITIAL_WORDS]};
+
+    /** The first page while there is no other, and then null. It saves each access a look-up in {@link #pages}. */
     private long[] onlyPage = pages[0];
+
     private int end = FIRST;
     private int recentCount;
 
@@ -107,9 +109,12 @@ public abstract class RecordTable {
         return record;
     }
 
+    /** Called before a record is used for the first time. */
+    protected void onExtended(final int record) {}
+
     protected final void free(final int record) {
+        checkInUse(record);
         if (IS_CHECKED) {
-            check(record);
             inUse.clear(record);
         }
         if (recentCount < MAX_RECENT) {
@@ -150,17 +155,14 @@ public abstract class RecordTable {
         return UnsafeApi.getLong(page(record), offset(record, word) + BASE);
     }
 
-    /** Writes a word of a record that may be {@link #NONE}, as do the next two methods with a half. */
+    /** Writes a word of a record that may be {@link #NONE}. */
     protected final void setUnchecked(final int record, final int word, final long value) {
         UnsafeApi.putLong(page(record), offset(record, word) + BASE, value);
     }
 
-    protected final void setLowUnchecked(final int record, final int word, final int value) {
-        UnsafeApi.putInt(page(record), offset(record, word) + LOW_BASE, value);
-    }
-
-    protected final void setHighUnchecked(final int record, final int word, final int value) {
-        UnsafeApi.putInt(page(record), offset(record, word) + HIGH_BASE, value);
+    /** Fails if assertions are enabled and the record is free. */
+    protected final void checkInUse(final int record) {
+        assert inUse.get(record) : getClass().getSimpleName() + ": record " + record + " is not in use";
     }
 
     /** Combines two halves into a word. */
@@ -178,7 +180,7 @@ public abstract class RecordTable {
 
     private long[] checkedPage(final int record) {
         if (IS_CHECKED) {
-            check(record);
+            checkInUse(record);
         }
         return page(record);
     }
@@ -191,10 +193,6 @@ public abstract class RecordTable {
 
     private static long offset(final int record, final int word) {
         return ((long) (record & PAGE_MASK) + word) * Long.BYTES;
-    }
-
-    private void check(final int record) {
-        assert inUse.get(record) : getClass().getSimpleName() + ": record " + record + " is not in use";
     }
 
     private int takeIdle() {
@@ -221,6 +219,7 @@ public abstract class RecordTable {
         }
         onlyPage = pages.length == 1 ? pages[0] : null;
         end = recordAfter(record);
+        onExtended(record);
         return record;
     }
 }

@@ -1,11 +1,10 @@
 package io.unidatum.exchange.engine.dispatch;
 
-import static io.unidatum.exchange.protocol.LittleEndian.putByte;
 import static io.unidatum.exchange.protocol.LittleEndian.putLong;
-import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.RequestCodes;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.ShortOutcome;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
@@ -49,10 +48,7 @@ public final class GroupResponse {
     void add(final Command command, final Outcome outcome, final boolean rejectsNumber) {
         final byte[] to = bytes;
         final long start = length;
-        putByte(to, start + ShortOutcome.ORDER_STATUS_OFFSET, outcome.orderStatus());
-        putByte(to, start + ShortOutcome.CANCEL_REASON_OFFSET, outcome.cancelReason());
-        putShort(to, start + ShortOutcome.TEMPLATE_ID_OFFSET, command.templateId());
-        putShort(to, start + ShortOutcome.REJECT_REASON_OFFSET, outcome.rejectReason());
+
         putLong(to, start + ShortOutcome.ACCOUNT_OFFSET, command.account());
         putLong(to, start + ShortOutcome.ORDER_ID_OFFSET, outcome.orderId());
         putLong(to, start + ShortOutcome.LEAVES_QUANTITY_OFFSET, outcome.leavesQuantity());
@@ -79,7 +75,7 @@ public final class GroupResponse {
             putLong(to, at, outcome.time());
             at += Long.BYTES;
         }
-        putShort(to, start + ShortOutcome.FLAGS_OFFSET, flags);
+        putLong(to, start + ShortOutcome.FLAGS_OFFSET, flags | RequestCodes.pack(command.templateId(), outcome));
         length = (int) at;
         count++;
     }

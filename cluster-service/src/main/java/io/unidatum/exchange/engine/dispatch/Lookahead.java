@@ -10,15 +10,21 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 
 /**
  * Loads the records that the next commands will need, so that their cache misses overlap. Java has no prefetch
- * instruction, so this uses ordinary reads. Each stage is a short loop over all commands that follows the indexes which
- * the previous stage has loaded, and the loads within a stage are therefore independent.
+ * instruction, so this uses ordinary reads. Each stage is a short loop that follows the indexes which the previous
+ * stage has loaded, and the loads within a stage are therefore independent.
  *
- * <p>It changes no state, and no result depends on it: the commands have not been validated, and the records may be
- * free by the time they execute.
+ * <p>It changes no state, and no result depends on what it reads: the commands have not been validated, and the records
+ * may be free by the time they execute. The commands keep only their accounts' records, which never move.
  */
 final class Lookahead {
     /** The number of commands that are decoded and prefetched together. */
     static final int SIZE = 64;
+
+    /** The links and index entries of so few orders stay in the cache, and loading them costs more than it saves. */
+    private static final int CACHED_ORDERS = 1 << 15;
+
+    /** Likewise for the records of accounts. */
+    private static final int CACHED_ACCOUNTS = 1 << 11;
 
     private final ExchangeState state;
     private final OrderRecords orders;
@@ -64,9 +70,12 @@ final class Lookahead {
 
     /** Prefetches for the commands that have been added since the last call. */
     void prefetch(final Command[] commands, final int count) {
-        findAccounts(commands, count);
+        if (accounts.size() > CACHED_ACCOUNTS) {
+            findAccounts(commands, count);
+            sum += readAccounts(count);
+        }
         findOrdersById();
-        sum += readRequests() + readAccounts(count) + readClientIds() + readLeaving();
+        sum += readRequests() + readClientIds() + readLeaving();
         if (markets.isWorthwhile()) {
             sum += markets.read(commands, count, leaving, leavingCount);
         }
@@ -125,13 +134,23 @@ final class Lookahead {
         return read;
     }
 
+    /** Loads the orders that will be cancelled or amended. Those named by id come first. */
     private long readLeaving() {
         long read = 0;
         for (int i = 0; i < leavingCount; i++) {
-            read += orders.touch(leaving[i]) + state.accountOrders.touch(leaving[i]);
+            read += orders.touch(leaving[i]);
+        }
+        for (int i = 0; i < idCount; i++) {
+            leaving[i] = orders.likelyWithId(leaving[i], orderIds[i]);
+            read += orders.touch(leaving[i]);
         }
         for (int i = 0; i < leavingCount; i++) {
-            read += state.openOrders.touchEntries(leaving[i]) + orders.touchLevel(leaving[i]);
+            read += orders.touchLevel(leaving[i]);
+        }
+        if (state.openOrders.size() > CACHED_ORDERS) {
+            for (int i = 0; i < leavingCount; i++) {
+                read += state.openOrders.touchEntries(leaving[i]);
+            }
         }
         return read;
     }

@@ -14,7 +14,7 @@ import io.unidatum.exchange.engine.state.OrderRecords;
  * meet.
  */
 final class MarketLookahead {
-    /** So few instruments stay in the cache, and loading them would cost more than it saves. */
+    /** The books of so few instruments stay in the cache, and loading them costs more than it saves. */
     private static final int CACHED_INSTRUMENTS = 4;
 
     private static final int MAKERS_PER_TAKER = 2;
@@ -115,7 +115,7 @@ final class MarketLookahead {
         }
         long read = 0;
         for (int i = 0; i < count; i++) {
-            read += orders.touch(makers[i]) + state.accountOrders.touch(makers[i]);
+            read += orders.touch(makers[i]);
         }
         for (int i = 0; i < count; i++) {
             read += state.accounts.touch(orders.likelyAccount(makers[i])) + state.openOrders.touchEntries(makers[i]);
@@ -128,7 +128,7 @@ final class MarketLookahead {
         for (int i = 0; i < takingCount; i++) {
             final Instrument instrument = instrumentOf(commands[taking[i]].order());
 
-            read += readPosition(commands[taking[i]].knownAccount(), instrument);
+            read += readPosition(state.accounts.find(commands[taking[i]].account()), instrument);
             for (int at = i; at < MAKERS_PER_TAKER * takingCount; at += takingCount) {
                 read += readPosition(orders.likelyAccount(makers[at]), instrument);
             }

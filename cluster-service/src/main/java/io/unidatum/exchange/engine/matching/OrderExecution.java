@@ -14,9 +14,12 @@ import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
+import io.unidatum.exchange.engine.state.OpenOrders;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.OverdueOrders;
+import io.unidatum.exchange.engine.state.SnapshotBarrier;
 import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -27,6 +30,9 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 /** Executes accepted, amended and triggered orders against the book, and then rests, cancels or closes them. */
 public final class OrderExecution implements MarketResumption {
     private final ExchangeState state;
+    private final SnapshotBarrier barrier;
+    private final OverdueOrders overdue;
+    private final OpenOrders openOrders;
     private final AccountRegistry accounts;
     private final OrderRecords orders;
     private final SpecialTerms terms;
@@ -51,6 +57,9 @@ public final class OrderExecution implements MarketResumption {
             final SpecialOrderEvents specialEvents,
             final FirmEvents firmEvents) {
         this.state = state;
+        this.barrier = state.barrier;
+        this.overdue = state.overdue;
+        this.openOrders = state.openOrders;
         this.accounts = state.accounts;
         this.orders = state.orders;
         this.terms = state.terms;
@@ -107,7 +116,7 @@ public final class OrderExecution implements MarketResumption {
         startWaiting(stop);
         final long stopId = orders.id(stop);
         begin(first, orders.instrument(first), outcome);
-        final int stillWaiting = state.openOrders.get(stopId);
+        final int stillWaiting = openOrders.get(stopId);
         if (stillWaiting != NO_ORDER && terms.waitingPlace(stillWaiting) == OrderPlace.WAITING) {
             cascade.electIfReached(stillWaiting);
         }
@@ -142,7 +151,7 @@ public final class OrderExecution implements MarketResumption {
 
     /** Matches the order, then rests or closes it. The caller has already placed its hold and written its event. */
     public void execute(final int order, final Instrument instrument, final Outcome outcome) {
-        if (state.overdue.mayExist()) {
+        if (overdue.mayExist()) {
             overdueRemoval.clearWayOf(order);
         }
         if (!orders.isSpecial(order) || passesPreMatchChecks(order, outcome)) {
@@ -220,7 +229,7 @@ public final class OrderExecution implements MarketResumption {
      * @param outcome receives the order's final state; null if the command is not about this order.
      */
     public void cancel(final int order, final CancelReason reason, final Outcome outcome) {
-        state.barrier.preserveOrder(order);
+        barrier.preserveOrder(order);
         final Instrument instrument = orders.instrument(order);
         final boolean wasResting = orders.isResting(order);
         final long lots = orders.leaves(order);
@@ -265,7 +274,7 @@ public final class OrderExecution implements MarketResumption {
     void close(final int order) {
         final boolean isSpecial = orders.isSpecial(order);
         if (orders.isOpen(order)) {
-            state.openOrders.remove(order);
+            openOrders.remove(order);
         }
         if (isSpecial && terms.expireTime(order) != 0) {
             state.deadlines.removeExpiry(orders.instrument(order), order);
@@ -379,7 +388,7 @@ public final class OrderExecution implements MarketResumption {
 
     private void register(final int order) {
         final boolean expires = orders.isSpecial(order) && terms.expireTime(order) != 0;
-        state.openOrders.add(order);
+        openOrders.add(order);
         if (expires) {
             state.deadlines.addExpiry(orders.instrument(order), order);
         }

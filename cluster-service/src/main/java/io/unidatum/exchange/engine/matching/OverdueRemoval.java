@@ -53,7 +53,7 @@ public final class OverdueRemoval {
         clearWayOf(taker, orders.timeInForce(taker) == TimeInForce.FOK ? state.maxOrdersSearched() : Long.MAX_VALUE);
     }
 
-    /** As {@link #clearWayOf(EngineOrder)}, but stops after the given number of valid orders. */
+    /** As {@link #clearWayOf(int)}, but stops after the given number of valid orders. */
     void clearWayOf(final int taker, final long maxOrders) {
         final Instrument instrument = orders.instrument(taker);
         if (!isMatching(instrument)) {
@@ -136,12 +136,12 @@ public final class OverdueRemoval {
         return MarketStatus.trades(instrument.status()) && !instrument.isClosedByPurge();
     }
 
-    /** Returns the best order of a side, or null if there is none within the limit. */
+    /** Returns the best order of a side, or NO_ORDER if there is none within the limit. */
     private static int first(final Instrument instrument, final BookSide side, final long limit) {
         return firstWithin(instrument, side, instrument.book.best(side), limit);
     }
 
-    /** Returns the order that follows in price-time priority, or null if there is none within the limit. */
+    /** Returns the order that follows in price-time priority, or NO_ORDER if there is none within the limit. */
     private int next(final int order, final long limit) {
         if (orders.next(order) != NO_ORDER) {
             return orders.next(order);

@@ -35,7 +35,7 @@ final class SelectionStarts {
     }
 
     /**
-     * Returns an order of the account before which none is selected, or null if none is selected at all.
+     * Returns an order of the account before which none is selected, or NO_ORDER if none is selected at all.
      *
      * @param instrument null for all instruments.
      */

@@ -91,7 +91,7 @@ public final class StopLosses {
     /**
      * Shrinks an order's persistent stop by a fill that has been settled but not yet reported.
      *
-     * @return the stop; null if there is none, or if nothing is left for it to protect.
+     * @return the stop; NO_ORDER if there is none, or if nothing is left for it to protect.
      */
     int shrinkStopOf(final int order, final long lots) {
         final int stop = terms.linked(order);

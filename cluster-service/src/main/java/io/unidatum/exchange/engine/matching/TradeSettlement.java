@@ -83,6 +83,9 @@ public final class TradeSettlement implements IndexedListener {
 
     private void trade(final int maker, final int taker, final long ticks, final long lots, final boolean auction) {
         final Instrument instrument = orders.instrument(maker);
+        // These are rarely cached, so their loads begin first.
+        final AccountPosition makersPosition = positionOf(maker, instrument);
+        final AccountPosition takersPosition = positionOf(taker, instrument);
         final long quantity = instrument.quantity(lots);
         // This cannot overflow, because it is at most the maker's notional, which was checked on acceptance.
         final long notional = ticks * lots * instrument.notionalPerTickLot;
@@ -100,9 +103,9 @@ public final class TradeSettlement implements IndexedListener {
         final int takersStop = isSpecial ? execution.stopLosses().shrinkStopOf(taker, lots) : NO_ORDER;
         accounts.addToBalance(state.feeAccount(), instrument.quoteSlot, makerFee + takerFee, 0);
         instrument.traded(ticks);
-        if (state.tracksPositions()) {
-            final AccountPosition makersPosition = fillPosition(maker, instrument, quantity, notional);
-            fillPosition(taker, instrument, quantity, notional);
+        if (makersPosition != null) {
+            fill(makersPosition, maker, quantity, notional);
+            fill(takersPosition, taker, quantity, notional);
             if (makersPosition.protection() != null && !auction && wasQuote(maker, makersStop)) {
                 execution.protections().onFill(makersPosition.protection(), quantity);
             }
@@ -244,11 +247,13 @@ public final class TradeSettlement implements IndexedListener {
         accounts.addToBalance(account, instrument.heldSlot(1 - side), Sides.choose(side, quantity, notional - fee), 0);
     }
 
-    private AccountPosition fillPosition(
-            final int order, final Instrument instrument, final long quantity, final long notional) {
-        final AccountPosition position = state.positions.obtain(orders.account(order), instrument);
+    /** Returns null before the encoding version that tracks positions. */
+    private AccountPosition positionOf(final int order, final Instrument instrument) {
+        return state.tracksPositions() ? state.positions.obtain(orders.account(order), instrument) : null;
+    }
+
+    private void fill(final AccountPosition position, final int order, final long quantity, final long notional) {
         position.fill(orders.isBuy(order), quantity, notional);
         state.positions.recount(position);
-        return position;
     }
 }

@@ -139,7 +139,7 @@ public final class StateExtractor {
         }
     }
 
-    /** Returns the first order that does not fit on the page, or null if all do. */
+    /** Returns the first order that does not fit on the page, or NO_ORDER if all do. */
     private int writeOrders(final int account) {
         if (!query.has(Detail.ORDERS)) {
             if (query.scope() == Scope.OWNER_OF_ORDER) {

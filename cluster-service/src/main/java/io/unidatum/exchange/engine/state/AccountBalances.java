@@ -38,8 +38,8 @@ public abstract class AccountBalances extends AccountRecords {
 
     /** Returns the address of a balance. It is valid until the total of one of the account's balances changes. */
     public int balance(final int account, final int assetSlot) {
-        final int cell = cellOf(account, assetSlot);
-        return cell == NO_CELL ? furtherBalance(account, assetSlot) : cell;
+        final long matches = cellsOf(account, assetSlot);
+        return matches == 0 ? furtherBalance(account, assetSlot) : firstCell(account, matches);
     }
 
     public long availableAt(final int balance) {

@@ -3,22 +3,13 @@ package io.unidatum.exchange.engine.state;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Maintains each account's open orders in a linked list, sorted by id. The links are in one dense array, so adding or
- * removing an order does not bring its neighbours' records into the cache.
- */
+/** Maintains each account's open orders in a linked list, sorted by id. */
 public final class AccountOrderLists {
-    private static final int INITIAL_CAPACITY = 1024;
-
     private final OrderRecords orders;
     private final AccountRecords accounts;
-
-    /** For each order's number, its predecessor and then its successor. What is written for NO_ORDER is never used. */
-    private int[] links = new int[2 * INITIAL_CAPACITY];
 
     /** The highest id in any list so far. An order with a higher one is the last of its account. */
     private long highestId;
@@ -48,12 +39,12 @@ public final class AccountOrderLists {
 
     /** The open order of the same account with the next higher id; NO_ORDER if there is none. */
     public int next(final int order) {
-        return links[successor(order)];
+        return orders.newer(order);
     }
 
     /** The open order of the same account with the next lower id; NO_ORDER if there is none. */
     public int previous(final int order) {
-        return links[predecessor(order)];
+        return orders.older(order);
     }
 
     /** Inserts an order in id order, searching from the tail because new orders have the highest ids. */
@@ -90,23 +81,18 @@ public final class AccountOrderLists {
         sorted.forEach(order -> append(account, order));
     }
 
-    /** Prefetches the links of a record that holds or has held an open order. */
-    public long touch(final int record) {
-        return links[predecessor(record)];
-    }
-
     private void append(final int account, final int order) {
         final int last = accounts.lastOrder(account);
         accounts.lastOrder(account, order);
         accounts.firstOrder(account, ifNone(last, order, accounts.firstOrder(account)));
-        makeRoomFor(order);
-        links[predecessor(order)] = last;
-        links[successor(order)] = NO_ORDER;
-        links[successor(last)] = order;
+
+        orders.older(order, last);
+        orders.newer(order, NO_ORDER);
+        orders.newer(last, order);
     }
 
     private void insert(final int account, final int order) {
-        makeRoomFor(order);
+
         int before = accounts.lastOrder(account);
         int after = NO_ORDER;
         while (before != NO_ORDER && orders.id(before) > orders.id(order)) {
@@ -117,15 +103,9 @@ public final class AccountOrderLists {
         join(account, order, after);
     }
 
-    private void makeRoomFor(final int order) {
-        if (successor(order) >= links.length) {
-            links = Arrays.copyOf(links, 2 * Integer.highestOneBit(successor(order)));
-        }
-    }
-
     private void join(final int account, final int before, final int after) {
-        links[successor(before)] = after;
-        links[predecessor(after)] = before;
+        orders.newer(before, after);
+        orders.older(after, before);
         accounts.firstOrder(account, ifNone(before, after, accounts.firstOrder(account)));
         accounts.lastOrder(account, ifNone(after, before, accounts.lastOrder(account)));
     }
@@ -133,13 +113,5 @@ public final class AccountOrderLists {
     /** Chooses without a branch, because whether an order is at an end of its list cannot be predicted. */
     private static int ifNone(final int order, final int then, final int otherwise) {
         return otherwise ^ (otherwise ^ then) & order - 1 >> Integer.SIZE - 1;
-    }
-
-    private static int predecessor(final int order) {
-        return 2 * OrderRecords.number(order);
-    }
-
-    private static int successor(final int order) {
-        return 2 * OrderRecords.number(order) + 1;
     }
 }

@@ -70,7 +70,7 @@ public final class AccountPosition extends Position {
         next = value;
     }
 
-    /** Whether this position can be omitted from snapshots. */
+    /** Whether it is blank and has neither limits nor protection, so that snapshots omit it. */
     boolean hasNoState() {
         return protection == null && !hasPositionOrLimits();
     }

@@ -269,11 +269,14 @@ public abstract class AccountRecords extends RecordTable {
         setHigh(account, STATE, getHigh(account, STATE) + (change << BALANCE_COUNT_SHIFT));
     }
 
-    /** Finds the cell of an asset by comparing all four assets at once; NO_CELL if the record has none. */
-    final int cellOf(final int account, final int assetSlot) {
-        final long difference = get(account, ASSETS) ^ (assetSlot + 1) * ONE_PER_ASSET;
-        final long matches = difference - ONE_PER_ASSET & ~difference & HIGH_BIT_PER_ASSET;
-        return matches == 0 ? NO_CELL : cellAt(account, Long.numberOfTrailingZeros(matches) >>> 4);
+    /** Compares all four assets at once. Returns a mask for {@link #firstCell}, or 0 if no cell has this one. */
+    final long cellsOf(final int account, final int assetSlot) {
+        final long difference = get(account, ASSETS) ^ (assetSlot + 1L) * ONE_PER_ASSET;
+        return difference - ONE_PER_ASSET & ~difference & HIGH_BIT_PER_ASSET;
+    }
+
+    final int firstCell(final int account, final long mask) {
+        return cellAt(account, Long.numberOfTrailingZeros(mask) >>> 4);
     }
 
     final int cellAt(final int account, final int index) {

@@ -18,7 +18,7 @@ public final class Expiries implements Timed {
         return heap.size();
     }
 
-    /** The order that expires first; null if there is none. */
+    /** The order that expires first; NO_ORDER if there is none. */
     public int first() {
         return heap.firstUpTo(Deadlines.NEVER);
     }

@@ -31,6 +31,7 @@ public final class OrderFunds {
 
     /** As {@link #holdFor(int, long, long)}, for a caller that has the order's instrument. */
     public long holdFor(final int order, final Instrument instrument, final long ticks, final long lots) {
+        final int side = orders.sideOrdinal(order);
         final long open = instrument.notional(ticks, lots);
         if (open == Money.OVERFLOW) {
             return Money.OVERFLOW;
@@ -39,9 +40,7 @@ public final class OrderFunds {
         final long cost = orders.hasExtras(order)
                 ? costAfterFills(order, open, worstRate)
                 : Money.add(open, Money.fee(open, worstRate));
-        return cost == Money.OVERFLOW
-                ? Money.OVERFLOW
-                : Sides.choose(orders.sideOrdinal(order), cost, instrument.quantity(lots));
+        return cost == Money.OVERFLOW ? Money.OVERFLOW : Sides.choose(side, cost, instrument.quantity(lots));
     }
 
     /** Returns a new order's initial hold, ignoring linked orders, or OVERFLOW if it exceeds 63 bits. */

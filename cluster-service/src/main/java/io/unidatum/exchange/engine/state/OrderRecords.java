@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import java.util.Arrays;
 
 /**
  * The orders, as records of two cache lines. Cancelling an unfilled order reads only the first line. Prices are in
@@ -21,7 +22,7 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
  *      +------------------------------+------------------------------+
  *   0  | leaves                                                      |
  *   1  | price                                                       |
- *   2  | previous at its price        | next at its price            |
+ *   2  | maker rate                   | taker rate                   |
  *   3  | price level                  | state bits   | instrument    |
  *   4  | id                                                          |
  *   5  | hold                                                        |
@@ -31,10 +32,20 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
  *   8  | client order id, bytes 0 to 31                              |
  *      :                                                             :
  *  12  | its bytes 32 to 35           | flags        | type  | TIF   |
- *  13  | maker rate                   | taker rate                   |
+ *  13  | unused                                                      |
  *  14  | time of acceptance                                          |
  *  15  | priority                                                    |
  *      +------------------------------+------------------------------+
+ * </pre>
+ *
+ * <p>Each order also has four links, which are in a dense array of their own. Inserting or removing an order changes
+ * the links of its neighbours, and so does not bring their records into the cache.
+ *
+ * <pre>
+ *      +---------------+---------------+---------------+---------------+
+ *      | ahead of it   | behind it     | older in its  | newer in its  |
+ *      | at its price  | at its price  | account       | account       |
+ *      +---------------+---------------+---------------+---------------+
  * </pre>
  *
  * <p>What only some orders need is in side records, which are allocated when they are first written and freed with
@@ -45,7 +56,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     private static final int LEAVES = 0;
     private static final int PRICE = 1;
-    private static final int QUEUE = 2;
+    private static final int RATES = 2;
     private static final int STATE = 3;
     private static final int ID = 4;
     private static final int HOLD = 5;
@@ -53,7 +64,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     private static final int INDEXES = 7;
     private static final int CLIENT_ID = 8;
     private static final int KIND = 12;
-    private static final int RATES = 13;
+
     private static final int ACCEPTED_TIME = 14;
     private static final int PRIORITY = 15;
     private static final int WORDS = 16;
@@ -74,6 +85,14 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
     private static final int TYPE_SHIFT = 16;
     private static final int TIME_IN_FORCE_SHIFT = 24;
 
+    // The places of an order's links.
+    private static final int AHEAD = 0;
+    private static final int BEHIND = 1;
+    private static final int OLDER = 2;
+    private static final int NEWER = 3;
+    private static final int LINKS = 4;
+    private static final int INITIAL_LINKS = 1 << 12;
+
     private static final BookSide[] SIDES = BookSide.values();
     private static final Prevention[] PREVENTIONS = Prevention.values();
     private static final int BUY_CODE = Side.BUY.value();
@@ -85,6 +104,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     private final InstrumentRegistry instruments;
     private final AccountRecords accounts;
+    private int[] links = new int[INITIAL_LINKS];
 
     OrderRecords(final InstrumentRegistry instruments, final AccountRecords accounts) {
         super(WORDS);
@@ -464,22 +484,39 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     @Override
     public int previous(final int order) {
-        return getLow(order, QUEUE);
+        return link(order, AHEAD);
     }
 
     @Override
     public void previous(final int order, final int ahead) {
-        setLowUnchecked(order, QUEUE, ahead);
+        links[linksOf(order) + AHEAD] = ahead;
     }
 
     @Override
     public int next(final int order) {
-        return getHigh(order, QUEUE);
+        return link(order, BEHIND);
     }
 
     @Override
     public void next(final int order, final int behind) {
-        setHighUnchecked(order, QUEUE, behind);
+        links[linksOf(order) + BEHIND] = behind;
+    }
+
+    /** The neighbours of an open order in its account's list; see {@link AccountOrderLists}. */
+    int older(final int order) {
+        return link(order, OLDER);
+    }
+
+    void older(final int order, final int other) {
+        links[linksOf(order) + OLDER] = other;
+    }
+
+    int newer(final int order) {
+        return link(order, NEWER);
+    }
+
+    void newer(final int order, final int other) {
+        links[linksOf(order) + NEWER] = other;
     }
 
     /** Whether the order has any side record. */
@@ -495,15 +532,14 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
         setHigh(order, REFERENCES, record);
     }
 
-    /** Prefetches both lines of a record, which may be free or NO_ORDER. */
+    /** Prefetches both lines and the links of a record, which may be free or NO_ORDER. */
     public long touch(final int record) {
-        return getUnchecked(record, LEAVES) + getUnchecked(record, CLIENT_ID);
+        return getUnchecked(record, LEAVES) + getUnchecked(record, CLIENT_ID) + likelyNext(record);
     }
 
-    /** Prefetches the orders before and behind that of a record in its queue. Call {@link #touch} first. */
+    /** Prefetches the links of a record's neighbours in its queue. Call {@link #touch} first. */
     long touchNeighbours(final int record) {
-        final long queue = getUnchecked(record, QUEUE);
-        return getUnchecked((int) queue, QUEUE) + getUnchecked((int) (queue >>> Integer.SIZE), QUEUE);
+        return likelyNext(links[linksOf(record) + AHEAD]) + likelyNext(likelyNext(record));
     }
 
     /** Prefetches the price level of the order in a record. Call {@link #touch} first. */
@@ -520,7 +556,7 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
 
     /** As {@link #next(int)}, for a record that may be free or NO_ORDER. So are the next three methods. */
     public int likelyNext(final int record) {
-        return (int) (getUnchecked(record, QUEUE) >>> Integer.SIZE);
+        return links[linksOf(record) + BEHIND];
     }
 
     public int likelyAccount(final int record) {
@@ -531,8 +567,31 @@ public final class OrderRecords extends RecordTable implements IndexedOrders {
         return getUnchecked(record, ID);
     }
 
+    /** Returns a record if it has the id, and otherwise the next one in its bucket. Either may be free or NO_ORDER. */
+    public int likelyWithId(final int record, final long id) {
+        final long difference = likelyId(record) ^ id;
+        final int next = (int) getUnchecked(record, INDEXES);
+        return record ^ (record ^ next) & (int) ((difference | -difference) >> Long.SIZE - 1);
+    }
+
     int likelyClientHash(final int record) {
         return (int) (getUnchecked(record, INDEXES) >>> Integer.SIZE);
+    }
+
+    @Override
+    protected void onExtended(final int record) {
+        if (linksOf(record) >= links.length) {
+            links = Arrays.copyOf(links, 2 * links.length);
+        }
+    }
+
+    private int link(final int order, final int which) {
+        checkInUse(order);
+        return links[linksOf(order) + which];
+    }
+
+    private static int linksOf(final int order) {
+        return number(order) * LINKS;
     }
 
     private boolean is(final int order, final int bit) {

@@ -30,10 +30,6 @@ public final class Outcome {
         return rejectReason;
     }
 
-    public void rejectReason(final int value) {
-        rejectReason = value;
-    }
-
     public short orderStatus() {
         return orderStatus;
     }

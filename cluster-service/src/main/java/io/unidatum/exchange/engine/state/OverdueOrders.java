@@ -62,8 +62,8 @@ public final class OverdueOrders {
     }
 
     /**
-     * Returns the oldest overdue order among an order and those whose end could end it, or null if there is none. These
-     * are its other leg and, for an entry, its exits.
+     * Returns the oldest overdue order among an order and those whose end could end it, or NO_ORDER if there is none.
+     * These are its other leg and, for an entry, its exits.
      */
     public int firstAffecting(final int order) {
         final int leg = firstOfPair(terms.holder(order));

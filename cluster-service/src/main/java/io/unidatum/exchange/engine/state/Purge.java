@@ -39,7 +39,7 @@ public final class Purge {
         }
     }
 
-    /** Returns the open order with the lowest id on the covered sides, or null if none is left. */
+    /** Returns the open order with the lowest id on the covered sides, or NO_ORDER if none is left. */
     public int firstCovered(final OrderRecords orders, final OpenOrders openOrders) {
         final int buy = firstOpen(buys, openOrders);
         final int sell = firstOpen(sells, openOrders);

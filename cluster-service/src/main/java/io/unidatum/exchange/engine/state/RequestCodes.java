@@ -1,22 +1,28 @@
 package io.unidatum.exchange.engine.state;
 
-/** Packs a stored outcome's template id, reject reason, order status and cancel reason into one word. */
+import io.unidatum.exchange.protocol.ShortOutcome;
+
+/**
+ * Packs an outcome's template id, reject reason, order status and cancel reason into one word. That is the first word
+ * of a {@link ShortOutcome} without flags.
+ */
 public final class RequestCodes {
-    private static final int REASON_SHIFT = 16;
-    private static final int STATUS_SHIFT = 32;
-    private static final int CANCEL_SHIFT = 40;
+    private static final int STATUS_SHIFT = ShortOutcome.ORDER_STATUS_OFFSET * Byte.SIZE;
+    private static final int CANCEL_SHIFT = ShortOutcome.CANCEL_REASON_OFFSET * Byte.SIZE;
+    private static final int TEMPLATE_SHIFT = ShortOutcome.TEMPLATE_ID_OFFSET * Byte.SIZE;
+    private static final int REASON_SHIFT = ShortOutcome.REJECT_REASON_OFFSET * Byte.SIZE;
 
     private RequestCodes() {}
 
-    static long pack(final int templateId, final Outcome outcome) {
-        return templateId
+    public static long pack(final int templateId, final Outcome outcome) {
+        return (long) templateId << TEMPLATE_SHIFT
                 | (long) outcome.rejectReason() << REASON_SHIFT
                 | (long) outcome.orderStatus() << STATUS_SHIFT
                 | (long) outcome.cancelReason() << CANCEL_SHIFT;
     }
 
     public static int templateId(final long codes) {
-        return (int) codes & 0xffff;
+        return (int) (codes >>> TEMPLATE_SHIFT) & 0xffff;
     }
 
     public static int rejectReason(final long codes) {

@@ -37,7 +37,7 @@ public final class TriggerBook {
 
     private int firstElected;
     private int lastElected;
-    /** No order from the head of the queue to this one can join an auction. A search hint, which may be null. */
+    /** No order from the head of the queue to this one can join an auction. A search hint, or NO_ORDER. */
     private int lastExcluded;
 
     private long buyLotsToRest;
@@ -196,12 +196,12 @@ public final class TriggerBook {
         count(order, orders.leaves(order));
     }
 
-    /** Returns the head of the queue, or null if it is empty. */
+    /** Returns the head of the queue, or NO_ORDER if it is empty. */
     public int firstElected() {
         return firstElected;
     }
 
-    /** Returns the next order to execute: a standby order that can now trade, else the head of the queue, or null. */
+    /** Returns what to execute next: a standby order that can now trade, else the head of the queue, or NO_ORDER. */
     public int next(final IndexedBook book) {
         int order = served(standbySells, book.best(BookSide.BUY));
         if (order == NO_ORDER) {

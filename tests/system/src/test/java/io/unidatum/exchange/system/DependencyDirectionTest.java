@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static io.unidatum.exchange.system.ProductClasses.noProductClassesThat;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -107,6 +108,15 @@ class DependencyDirectionTest {
             .dependOnClassesThat(resideInAPackage(ROOT + "engine..")
                     .and(resideOutsideOfPackage(ROOT + "engine"))
                     .and(not(nameMatching(ENGINE_HOST_TYPES))));
+
+    @ArchTest
+    static final ArchRule ENGINE_HAS_NO_PUBLIC_MUTABLE_FIELD = fields().that()
+            .arePublic()
+            .and()
+            .areDeclaredInClassesThat()
+            .resideInAPackage(ROOT + "engine..")
+            .should()
+            .beFinal();
 
     @ArchTest
     static final ArchRule CLIENT_KNOWS_NO_SERVICE_AND_NO_EDGE = noProductClassesThat()

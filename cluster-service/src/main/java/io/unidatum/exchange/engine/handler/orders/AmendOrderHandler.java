@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.handler.orders;
 
 import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.base.OrderFlag;
@@ -38,7 +39,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * exit that is tied to other orders can change its prices, but not its quantity.
  */
 public final class AmendOrderHandler implements CommandHandler {
-    private final AmendOrderDecoder decoder = new AmendOrderDecoder();
 
     private final ExchangeState state;
     private final OrderRecords orders;
@@ -91,14 +91,7 @@ public final class AmendOrderHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-        decoder.wrap(
-                command.buffer(),
-                command.blockOffset(),
-                command.blockLength(),
-                command.version(AmendOrderDecoder.BLOCK_LENGTH));
-        newPrice = decoder.newPrice();
-        newQuantity = decoder.newQuantity();
-        newStopPrice = decoder.newStopPrice() == AmendOrderDecoder.newStopPriceNullValue() ? 0 : decoder.newStopPrice();
+        read(command);
         final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -125,6 +118,19 @@ public final class AmendOrderHandler implements CommandHandler {
             reason = checkAccess(order, command.now());
         }
         return reason == RejectReason.NONE ? amend(order, command, outcome) : reason;
+    }
+
+    /** Reads the bytes directly, because the generated decoder would find its buffer again for each field. */
+    private void read(final Command command) {
+        final byte[] bytes = command.bytes();
+        final int block = command.blockOffset();
+        final boolean hasStopPrice =
+                command.version(AmendOrderDecoder.BLOCK_LENGTH) >= AmendOrderDecoder.newStopPriceSinceVersion();
+        final long stopPrice =
+                hasStopPrice ? getLong(bytes, block + AmendOrderDecoder.newStopPriceEncodingOffset()) : 0;
+        newPrice = getLong(bytes, block + AmendOrderDecoder.newPriceEncodingOffset());
+        newQuantity = getLong(bytes, block + AmendOrderDecoder.newQuantityEncodingOffset());
+        newStopPrice = stopPrice == AmendOrderDecoder.newStopPriceNullValue() ? 0 : stopPrice;
     }
 
     /** Derives the new values in ticks and lots. They mean nothing unless {@link #checkValues} passes. */

@@ -114,21 +114,20 @@ public final class NewOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkCover(final int order, final int balance, final Instrument instrument) {
+        final int side = orders.sideOrdinal(order);
+        final long lotsToRest = orders.mayRest(order) ? orders.leaves(order) : 0;
         final long hold = funds.firstHold(order, instrument);
         orders.hold(order, hold);
         if (hold == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final int side = orders.sideOrdinal(order);
         final boolean replaces = draft.replaced.count() != 0;
         final long released = replaces ? draft.replaced.released(instrument.heldAsset(side)) : 0;
         if (accounts.availableAt(balance) < hold - released) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        final long moreLots = orders.leaves(order) - (replaces ? draft.replaced.lotsToRest(orders.side(order)) : 0);
-        return orders.mayRest(order) && !instrument.sideHasRoomFor(side, moreLots)
-                ? RejectReason.QUANTITY_TOO_LARGE
-                : RejectReason.NONE;
+        final long moreLots = lotsToRest - (replaces ? draft.replaced.lotsToRest(orders.side(order)) : 0);
+        return instrument.sideHasRoomFor(side, moreLots) ? RejectReason.NONE : RejectReason.QUANTITY_TOO_LARGE;
     }
 
     private RejectReason checkSpending(final int order, final Command command) {

@@ -47,13 +47,13 @@ public final class NewOrderListHandler implements CommandHandler {
     private ListType type;
     private int size;
 
-    /** The entry order; null in an OCO list. */
+    /** The entry order; NO_ORDER in an OCO list. */
     private int entry;
 
     /** The first order other than the entry. It also carries the stop's hold. */
     private int lead;
 
-    /** The stop leg; null if the list has no OCO pair. */
+    /** The stop leg; NO_ORDER if the list has no OCO pair. */
     private int stop;
 
     public NewOrderListHandler(

@@ -27,20 +27,15 @@ public final class OrderFactory {
             final OrderKind kind,
             final long ticks,
             final long lots) {
-        final int order = orders.create(account, instrument, sideOrdinal, kind, ticks, lots);
+
         final int master = accounts.master(account);
         final int feeTier = accounts.feeTier(master);
         final int earnedTier = accounts.earnedTier(master);
         final FeeSchedule fees = state.fees;
-        if (earnedTier == FeeSchedule.NONE) {
-            final FeeSchedule.Rates rates = fees.rates(instrument.id, feeTier);
-            orders.rates(order, rates.maker(), rates.taker());
-        } else {
-            orders.rates(
-                    order,
-                    fees.makerRate(instrument.id, feeTier, earnedTier),
-                    fees.takerRate(instrument.id, feeTier, earnedTier));
-        }
+        final FeeSchedule.Rates given = fees.rates(instrument.id, feeTier);
+        final FeeSchedule.Rates earned = earnedTier == FeeSchedule.NONE ? given : fees.rates(instrument.id, earnedTier);
+        final int order = orders.create(account, instrument, sideOrdinal, kind, ticks, lots);
+        orders.rates(order, Math.min(given.maker(), earned.maker()), Math.min(given.taker(), earned.taker()));
         return order;
     }
 }

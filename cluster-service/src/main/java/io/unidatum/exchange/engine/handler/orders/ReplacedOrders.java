@@ -36,7 +36,7 @@ final class ReplacedOrders {
     private final int[] members = new int[MAX_ORDERS];
     private int count;
 
-    /** An order of the same list that stays open but changes its hold; null if there is none. */
+    /** An order of the same list that stays open but changes its hold; NO_ORDER if there is none. */
     private int survivor;
 
     private long releasedBySurvivor;

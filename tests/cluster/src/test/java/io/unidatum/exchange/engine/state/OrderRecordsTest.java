@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderRecordsTest {
     /** Enough to fill three pages of orders, and more than one of each side record. */
-    private static final int MANY = 100_000;
+    private static final int MANY = 300_000;
 
     private final BareState bare = new BareState();
     private final ExchangeState state = bare.state;
