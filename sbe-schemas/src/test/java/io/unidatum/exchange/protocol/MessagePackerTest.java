@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,54 @@ class MessagePackerTest {
         assertThat(unpack(Arrays.copyOf(packer.bytes(), packer.length()), packer.count()))
                 .isTrue();
         assertThat(unpacked(packer.count() - 1)).isEqualTo(zeros);
+    }
+
+    /** Short messages are copied in fixed steps, so this covers both sides of that limit. */
+    @Test
+    void shouldRestoreEveryShortLengthInTheSmallestUnpacker() {
+        final Random random = new Random(1);
+        for (int length = MessagePacker.MIN_MESSAGE_LENGTH; length <= 256; length++) {
+            packer.clear();
+            final byte[] message = new byte[length];
+            random.nextBytes(message);
+            final List<byte[]> messages = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                message[length - 1]++;
+                messages.add(message.clone());
+                add(message);
+            }
+            final MessageUnpacker tight = new MessageUnpacker(messages.size(), packer.length());
+
+            assertThat(tight.unpack(new UnsafeBuffer(packer.bytes()), 0, packer.length(), messages.size()))
+                    .isTrue();
+
+            for (int i = 0; i < messages.size(); i++) {
+                assertThat(unpacked(tight, i)).as("%d bytes", length).isEqualTo(messages.get(i));
+            }
+        }
+    }
+
+    @Test
+    void shouldPackWordsAsItPacksTheirMessageAndCopyItBack() {
+        final Random random = new Random(1);
+        final MessagePacker byWords = new MessagePacker(0, CAPACITY);
+        for (int length = MessagePacker.MIN_MESSAGE_LENGTH; length <= 256; length++) {
+            packer.clear();
+            byWords.clear();
+            final byte[] message = new byte[length];
+            while (packer.hasRoomFor(length)) {
+                random.nextBytes(message);
+                add(message);
+                putWords(byWords, message);
+            }
+            final byte[] copy = new byte[BitUtil.align(length, Long.BYTES)];
+
+            byWords.copyLast(copy, 0);
+
+            assertThat(copy).isEqualTo(Arrays.copyOf(message, copy.length));
+            assertThat(Arrays.copyOf(byWords.bytes(), byWords.length()))
+                    .isEqualTo(Arrays.copyOf(packer.bytes(), packer.length()));
+        }
     }
 
     @Test
@@ -117,6 +166,16 @@ class MessagePackerTest {
                 packer.mark();
             }
             messages.add(message);
+        }
+    }
+
+    private static void putWords(final MessagePacker target, final byte[] message) {
+        final int pairs = MessagePacker.pairs(message.length);
+        final byte[] padded = Arrays.copyOf(message, pairs * MessagePacker.PAIR_LENGTH);
+        target.begin(LittleEndian.getUnsignedShort(padded, Short.BYTES), message.length);
+        for (int pair = 0; pair < pairs; pair++) {
+            final int at = pair * MessagePacker.PAIR_LENGTH;
+            target.put(pair, LittleEndian.getLong(padded, at), LittleEndian.getLong(padded, at + Long.BYTES));
         }
     }
 

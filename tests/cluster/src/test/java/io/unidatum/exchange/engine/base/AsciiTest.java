@@ -32,6 +32,26 @@ class AsciiTest {
         });
     }
 
+    @Test
+    void shouldFindABadByteOrAGapAtEveryPlaceOfEveryLength() {
+        final int[] values = {0, 1, ' ' - 1, ' ', '~', '~' + 1, 0x80, 0x9f, 0xa0, 0xff};
+        for (final char filler : new char[] {' ', '~'}) {
+            for (int length = 0; length <= LENGTH; length++) {
+                for (int place = 0; place < LENGTH; place++) {
+                    for (final int value : values) {
+                        final byte[] field = new byte[3 + LENGTH];
+                        Arrays.fill(field, 3, 3 + length, (byte) filler);
+                        field[3 + place] = (byte) value;
+
+                        assertThat(isPrintable(field))
+                                .as("length %d, byte %d at %d", length, value, place)
+                                .isEqualTo(isPrintableByteByByte(Arrays.copyOfRange(field, 3, field.length)));
+                    }
+                }
+            }
+        }
+    }
+
     private static boolean isPrintable(final byte[] field) {
         final UnsafeBuffer buffer = new UnsafeBuffer(field);
         final boolean isPrintable = Ascii.isPrintable(buffer, 3, LENGTH);
