@@ -48,7 +48,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return the reason that matching stopped.
      */
     public Placement match(final T taker, final long worstPrice) {
-        final int index = orders.add(taker);
+        final int index = orders.lend(taker);
         final Placement result = core.match(index, worstPrice);
         orders.release(index);
         return result;
@@ -65,7 +65,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return a quantity from 0 to {@code wanted}.
      */
     public long fillable(final T taker, final long worstPrice, final long wanted) {
-        final int index = orders.add(taker);
+        final int index = orders.lend(taker);
         final long result = core.fillable(index, worstPrice, wanted);
         orders.release(index);
         return result;
@@ -82,7 +82,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return false if some quantity would be left after those.
      */
     public boolean canFill(final T taker, final long worstPrice, final long maxSteps) {
-        final int index = orders.add(taker);
+        final int index = orders.lend(taker);
         final boolean result = core.canFill(index, worstPrice, maxSteps);
         orders.release(index);
         return result;
@@ -99,7 +99,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @return false if the totals do not settle the question, or are too small.
      */
     public boolean offersUnguarded(final T taker, final long worstPrice, final long maxLevels) {
-        final int index = orders.add(taker);
+        final int index = orders.lend(taker);
         final boolean result = core.offersUnguarded(index, worstPrice, maxLevels);
         orders.release(index);
         return result;

@@ -17,16 +17,21 @@ final class ObjectOrders<T extends BookOrder> implements IndexedOrders {
         orders[NONE] = new BookOrder();
     }
 
-    /** Lends an index to an order, until it leaves the book or the index is {@linkplain #release released}. */
+    /** Gives an index to an order that is about to rest. It loses the index when it leaves the book. */
     int add(final T order) {
+        order.index = lend(order);
+        order.storage = this;
+        return order.index;
+    }
+
+    /** Lends an index until it is {@linkplain #release released}. The order keeps any index that it has. */
+    int lend(final T order) {
         if (freeCount == 0 && end == orders.length) {
             orders = Arrays.copyOf(orders, 2 * end);
             free = Arrays.copyOf(free, 2 * end);
         }
         final int index = freeCount == 0 ? end++ : free[--freeCount];
         orders[index] = order;
-        order.index = index;
-        order.storage = this;
         return index;
     }
 
