@@ -36,7 +36,6 @@ final class MarketLookahead {
         this.orders = state.orders;
     }
 
-    /** Notes the new order of the command at an index. */
     boolean isWorthwhile() {
         return state.instruments.size() > CACHED_INSTRUMENTS;
     }
