@@ -20,12 +20,6 @@ final class Lookahead {
     /** The number of commands that are decoded and prefetched together. */
     static final int SIZE = 64;
 
-    /** The links and index entries of so few orders stay in the cache, and loading them costs more than it saves. */
-    private static final int CACHED_ORDERS = 1 << 15;
-
-    /** Likewise for the records of accounts. */
-    private static final int CACHED_ACCOUNTS = 1 << 11;
-
     private final ExchangeState state;
     private final OrderRecords orders;
     private final AccountRegistry accounts;
@@ -70,12 +64,9 @@ final class Lookahead {
 
     /** Prefetches for the commands that have been added since the last call. */
     void prefetch(final Command[] commands, final int count) {
-        if (accounts.size() > CACHED_ACCOUNTS) {
-            findAccounts(commands, count);
-            sum += readAccounts(count);
-        }
+        findAccounts(commands, count);
         findOrdersById();
-        sum += readRequests() + readClientIds() + readLeaving();
+        sum += readRequests() + readAccounts(count) + readClientIds() + readLeaving();
         if (markets.isWorthwhile()) {
             sum += markets.read(commands, count, leaving, leavingCount);
         }
@@ -145,12 +136,7 @@ final class Lookahead {
             read += orders.touch(leaving[i]);
         }
         for (int i = 0; i < leavingCount; i++) {
-            read += orders.touchLevel(leaving[i]);
-        }
-        if (state.openOrders.size() > CACHED_ORDERS) {
-            for (int i = 0; i < leavingCount; i++) {
-                read += state.openOrders.touchEntries(leaving[i]);
-            }
+            read += orders.touchLevel(leaving[i]) + state.openOrders.touchEntries(leaving[i]);
         }
         return read;
     }

@@ -127,7 +127,7 @@ final class MarketLookahead {
         for (int i = 0; i < takingCount; i++) {
             final Instrument instrument = instrumentOf(commands[taking[i]].order());
 
-            read += readPosition(state.accounts.find(commands[taking[i]].account()), instrument);
+            read += readPosition(commands[taking[i]].knownAccount(), instrument);
             for (int at = i; at < MAKERS_PER_TAKER * takingCount; at += takingCount) {
                 read += readPosition(orders.likelyAccount(makers[at]), instrument);
             }
