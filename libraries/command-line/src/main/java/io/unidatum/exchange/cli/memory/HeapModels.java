@@ -49,7 +49,7 @@ public final class HeapModels {
 
     public static HeapModel node() {
         final Capacity bytesPerItem = Capacity.of(resource -> switch (resource) {
-            // Assume that each order has its own price level. An order that shares a level takes 475 bytes.
+            // Assume that each order has its own price level.
             case ORDERS -> 580;
             case ACCOUNTS -> 290;
             case BALANCES -> 48;
