@@ -16,7 +16,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Takes one command through the checks that all commands share, recognises a retry, and runs its handler. */
 public final class CommandExecutor {
     private final ExchangeState state;
-
     private final CommandRouter router;
     private final AccessPolicy access;
     private final RequestAdmission admission;
@@ -32,7 +31,6 @@ public final class CommandExecutor {
             final TriggerCascade cascade,
             final CommandEvents events) {
         this.state = state;
-
         this.router = router;
         this.access = access;
         this.admission = new RequestAdmission(state);

@@ -51,7 +51,6 @@ final class Lookahead {
         final OrderFields order = command.order();
         if (command.placesOrder()) {
             hashes[placingCount++] = order.clientOrderId().hash();
-
         } else if (command.namesOrder() && order.orderId() != 0) {
             orderIds[idCount++] = order.orderId();
         } else if (command.namesOrder()) {

@@ -126,7 +126,6 @@ final class MarketLookahead {
         long read = 0;
         for (int i = 0; i < takingCount; i++) {
             final Instrument instrument = instrumentOf(commands[taking[i]].order());
-
             read += readPosition(commands[taking[i]].knownAccount(), instrument);
             for (int at = i; at < MAKERS_PER_TAKER * takingCount; at += takingCount) {
                 read += readPosition(orders.likelyAccount(makers[at]), instrument);
