@@ -6,7 +6,6 @@ import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.protocol.StateQuery;
-import java.util.Objects;
 import java.util.PrimitiveIterator;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
@@ -65,7 +64,7 @@ final class QueriedAccounts {
     private IntStream ascending(final long from, final LongToIntFunction firstFrom) {
         return IntStream.iterate(
                 firstFrom.applyAsInt(from),
-                Objects::nonNull,
+                account -> account != NO_ACCOUNT,
                 account -> state.accounts.id(account) == Long.MAX_VALUE
                         ? NO_ACCOUNT
                         : firstFrom.applyAsInt(state.accounts.id(account) + 1));
