@@ -148,7 +148,6 @@ public final class ExchangeStateMachine {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-
         advance(timestampNs);
         session.set(clusterSessionId, principal);
         return groups.isGroup(buffer, offset, length)

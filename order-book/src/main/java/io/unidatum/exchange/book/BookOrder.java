@@ -4,14 +4,13 @@ package io.unidatum.exchange.book;
  * An order in the book: side, price, open quantity, an opaque owner tag, and the links of its level's queue. Callers of
  * {@link MatchingBook} extend this class with their own fields, and may reuse an instance once it has left the book.
  */
-public class BookOrder {
+public class BookOrder extends QueueNode {
 
     private static final Prevention[] PREVENTIONS = Prevention.values();
 
-    /** The index that its book has lent it, and the lender. Both are valid only while the order rests or is matched. */
-    int index;
-
+    /** Has given the order its number. Both are valid only while the order rests. */
     ObjectOrders<?> storage;
+
     int level;
     int previous;
     int next;

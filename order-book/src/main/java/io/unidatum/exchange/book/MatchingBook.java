@@ -156,7 +156,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param order that rests in this book.
      */
     public void remove(final T order) {
-        core.remove(order.index);
+        core.remove(order.number);
     }
 
     /**
@@ -166,7 +166,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param newLeaves the new open quantity, above 0 and below the current one.
      */
     public void reduce(final T order, final long newLeaves) {
-        core.reduce(order.index, newLeaves);
+        core.reduce(order.number, newLeaves);
     }
 
     /**

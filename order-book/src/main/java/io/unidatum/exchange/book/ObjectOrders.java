@@ -19,9 +19,9 @@ final class ObjectOrders<T extends BookOrder> implements IndexedOrders {
 
     /** Gives an index to an order that is about to rest. It loses the index when it leaves the book. */
     int add(final T order) {
-        order.index = lend(order);
+        order.number = lend(order);
         order.storage = this;
-        return order.index;
+        return order.number;
     }
 
     /** Lends an index until it is {@linkplain #release released}. The order keeps any index that it has. */

@@ -1,10 +1,7 @@
 package io.unidatum.exchange.book;
 
 /** The orders on one side at one price, in arrival order. Only the owning book modifies a level. */
-public final class PriceLevel implements BookLevel {
-    /** Identifies the level among those of its {@link BookPools}. */
-    final int number;
-
+public final class PriceLevel extends QueueNode implements BookLevel {
     PriceLadder ladder;
     TrieLeaf leaf;
     PriceLevel nextInPool;

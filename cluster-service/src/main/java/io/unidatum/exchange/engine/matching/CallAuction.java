@@ -19,7 +19,6 @@ public final class CallAuction {
     private long highest;
 
     public CallAuction(final MarketEvents events, final ExchangeState state, final AuctionEntrants entrants) {
-
         this.entrants = entrants;
         this.state = state;
         this.events = events;

@@ -305,7 +305,6 @@ public final class OrderExecution implements MarketResumption {
         events.cancelled(order, instrument, balance, reason, wasResting, lots, displayedLots);
         close(order);
         if (otherLeg != NO_ORDER) {
-
             cancel(otherLeg, reason == CancelReason.OTO ? reason : CancelReason.OCO, null);
         }
     }

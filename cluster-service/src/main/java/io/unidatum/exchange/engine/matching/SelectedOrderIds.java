@@ -9,9 +9,9 @@ import java.util.function.IntPredicate;
 
 /** The ids of the open orders that meet a condition, by instrument and side. One scan finds them. Allocates. */
 public final class SelectedOrderIds {
-    /** For each instrument's slot, its buy orders and then its sell orders; null where there are none. */
     private final OrderRecords orders;
 
+    /** For each instrument's slot, its buy orders and then its sell orders; null where there are none. */
     private final IdHeap[] heaps;
 
     private int size;

@@ -35,7 +35,6 @@ final class ListSnapshot {
     }
 
     static void write(final ExchangeState state, final SnapshotOutput output, final int order) {
-
         final ListedOrderStateEncoder encoder = new ListedOrderStateEncoder()
                 .wrapAndApplyHeader(output.buffer(), 0, output.header())
                 .orderId(state.orders.id(order))

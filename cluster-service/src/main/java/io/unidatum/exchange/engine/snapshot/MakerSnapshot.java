@@ -25,7 +25,7 @@ final class MakerSnapshot {
 
     void write(final SnapshotOutput output, final List<AccountPosition> positions) {
         final List<MakerProtection> protections = positions.stream()
-                .map(position -> position.protection())
+                .map(AccountPosition::protection)
                 .filter(Objects::nonNull)
                 .toList();
         protections.forEach(protection -> writeTerms(output, protection));

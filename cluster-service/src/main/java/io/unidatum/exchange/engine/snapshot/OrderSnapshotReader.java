@@ -50,7 +50,6 @@ final class OrderSnapshotReader {
         final int owner = state.accounts.get(decoder.account());
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         check(owner != NO_ACCOUNT && instrument != null, "an order refers to an unknown account or instrument");
-        final OrderRecords orders = state.orders;
         final int order = orders.create(
                 owner,
                 instrument,

@@ -92,7 +92,6 @@ public final class AccountOrderLists {
     }
 
     private void insert(final int account, final int order) {
-
         int before = accounts.lastOrder(account);
         int after = NO_ORDER;
         while (before != NO_ORDER && orders.id(before) > orders.id(order)) {

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.state;
 
-import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+import static io.unidatum.exchange.engine.state.Timed.NOT_TIMED;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ public final class DeadlineHeap<T extends Timed> {
 
     /** The cluster time, in ns, at which an item is due; {@link Deadlines#NEVER} if it is not in the heap. */
     public long time(final T item) {
-        return item.heapIndex() == NO_INDEX ? Deadlines.NEVER : times[item.heapIndex()];
+        return item.heapIndex() == NOT_TIMED ? Deadlines.NEVER : times[item.heapIndex()];
     }
 
     /** The item that is due first; null if there is none. */
@@ -44,7 +44,7 @@ public final class DeadlineHeap<T extends Timed> {
     public void set(final T item, final long time) {
         final long before = firstTime();
         int index = item.heapIndex();
-        if (index == NO_INDEX) {
+        if (index == NOT_TIMED) {
             if (size == items.length) {
                 items = Arrays.copyOf(items, size * 2);
                 times = Arrays.copyOf(times, size * 2);
@@ -60,7 +60,7 @@ public final class DeadlineHeap<T extends Timed> {
     /** Removes an item if it is present. */
     public void remove(final T item) {
         final int index = item.heapIndex();
-        if (index != NO_INDEX) {
+        if (index != NOT_TIMED) {
             final long before = firstTime();
             removeAt(index);
             refresh(before);
@@ -92,7 +92,7 @@ public final class DeadlineHeap<T extends Timed> {
     }
 
     private void removeAt(final int index) {
-        items[index].heapIndex(NO_INDEX);
+        items[index].heapIndex(NOT_TIMED);
         size--;
         final Timed last = items[size];
         items[size] = null;

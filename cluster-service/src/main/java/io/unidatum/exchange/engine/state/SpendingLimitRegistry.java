@@ -137,7 +137,6 @@ public final class SpendingLimitRegistry {
 
     /** Passes each changed limit to the listener. Called at the end of a command. */
     public void announce(final Listener listener) {
-
         touched.sort(BY_KEY_AND_ASSET);
         for (int i = 0; i < touched.size(); i++) {
             final KeySpendingLimit limit = touched.get(i);

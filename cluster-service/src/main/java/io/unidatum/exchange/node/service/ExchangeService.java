@@ -69,7 +69,6 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ProgressReporter progress;
     private Egress egress;
     private DeadlineTimer timer;
-
     private Throwable failure;
     private int leaderId = -1;
     private long term = -1;
@@ -107,7 +106,6 @@ public final class ExchangeService implements BackgroundSnapshotService {
                     this::onJournalDivergence);
             progress = new ProgressReporter(journal, System::nanoTime, this::onProgress);
             machine = new ExchangeStateMachine(progress, new SecureRandom().nextLong(), new SignatureCheck());
-
             timer = new DeadlineTimer(cluster, ctx.time()::leaderTimeNs, machine::nextDeadline);
             if (snapshotImage != null) {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
@@ -164,7 +162,6 @@ public final class ExchangeService implements BackgroundSnapshotService {
             return;
         }
         try {
-
             final PrincipalKey principal = principals.get(session.id());
             isQueryable = false;
             machine.respondsToGroups(cluster.role() == Cluster.Role.LEADER);

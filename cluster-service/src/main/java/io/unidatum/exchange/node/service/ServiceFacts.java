@@ -34,7 +34,6 @@ public record ServiceFacts(
         long egressDropped,
         SnapshotFacts snapshots,
         int encodingVersion,
-
         RetentionFacts retention,
         PressureFacts pressure,
         TradingFacts trading) {

@@ -127,7 +127,6 @@ public final class FirmHandlers {
     }
 
     private RejectReason checkMaster(final Command command, final int master) {
-
         if (master == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }

@@ -173,7 +173,6 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkValues(final int order) {
-
         if (newPrice != 0) {
             final RejectReason reason =
                     orders.isMarket(order) ? RejectReason.INVALID_PRICE : OrderRules.checkPrice(instrument, newPrice);
@@ -216,7 +215,6 @@ public final class AmendOrderHandler implements CommandHandler {
     }
 
     private RejectReason checkChange(final int order) {
-
         if (newLots <= oldLots - orders.leaves(order)) {
             return RejectReason.QUANTITY_BELOW_FILLED;
         }

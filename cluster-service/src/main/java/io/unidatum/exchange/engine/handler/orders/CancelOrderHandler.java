@@ -28,7 +28,6 @@ public final class CancelOrderHandler implements CommandHandler {
 
     @Override
     public RejectReason onCommand(final Command command, final Outcome outcome) {
-
         final int account = state.accounts.of(command);
         if (account == NO_ACCOUNT) {
             return RejectReason.UNKNOWN_ACCOUNT;

@@ -117,7 +117,6 @@ final class OrderDraft {
      * @param isSized false for an exit that gets its quantity from its entry.
      */
     RejectReason checkForm(final Instrument instrument, final long now, final boolean isSized) {
-
         RejectReason reason = plainLimit ? RejectReason.NONE : checkKind();
         if (reason != RejectReason.NONE) {
             return reason;

@@ -27,7 +27,6 @@ public final class OrderFactory {
             final OrderKind kind,
             final long ticks,
             final long lots) {
-
         final int master = accounts.master(account);
         final int feeTier = accounts.feeTier(master);
         final int earnedTier = accounts.earnedTier(master);

@@ -172,7 +172,6 @@ final class QuoteRules {
         PriceLevel level = instrument.book.best(makers);
         while (level != null && (side == BookSide.BUY ? level.price() <= ticks : level.price() >= ticks)) {
             for (int maker = level.firstIndex(); maker != NO_ORDER; maker = orders.next(maker)) {
-
                 if (orders.account(maker) != account || !orders.has(maker, OrderFlag.MASS_QUOTE)) {
                     return true;
                 }
