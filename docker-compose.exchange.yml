@@ -437,7 +437,8 @@ services:
     entrypoint: [sh, /start.sh, /usr/local/etc/haproxy/haproxy.cfg]
     environment:
       INNER: ${INNER_NETWORK:-172.30.80}
-      TLS: ""
+      # Production puts its TLS options here. This one has no effect, but HAProxy warns about an empty value.
+      TLS: nice 0
       CONNECTIONS_PER_ADDRESS: ${CONNECTIONS_PER_ADDRESS:-1000}
       BALANCER_MAX_CONNECTIONS: ${BALANCER_MAX_CONNECTIONS:-16000}
     deploy:
