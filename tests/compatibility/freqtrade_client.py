@@ -84,6 +84,15 @@ def run(home, is_dry):
     print("ok freqtrade,", "dry run" if is_dry else "real orders")
 
 
+def first_closed_candle(client):
+    """Awaits a second candle, because freqtrade discards the last one, and returns the time of the first."""
+    deadline = time.monotonic() + SECONDS
+    while len(candles := client.fetch_ohlcv(SYMBOL, "1m", 0, 2)) < 2:
+        assert time.monotonic() < deadline, candles
+        time.sleep(1)
+    return candles[0][0]
+
+
 def download(home, first):
     """The candles of a pair that freqtrade does not know yet, from the first one on."""
     folder = home / "download"
@@ -114,7 +123,7 @@ def main():
     client.create_order(SYMBOL, "market", "buy", 1)
     other.create_order(SYMBOL, "limit", "buy", 500, 99.9)
     try:
-        download(home, client.fetch_ohlcv(SYMBOL, "1m", 0, 1)[0][0])
+        download(home, first_closed_candle(client))
         run(home, is_dry=True)
         before = len(client.fetch_my_trades(SYMBOL))
         run(home, is_dry=False)
