@@ -8,12 +8,16 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +45,12 @@ class OrderLookUpTest {
             UPDATE $orders SET created_at = '2024-02-10Z'
             WHERE order_id = (SELECT min(order_id) FROM orders WHERE created_at >= '2024-12-01Z');
             UPDATE trades SET traded_at = '2024-01-10Z' WHERE trade_id = (SELECT max(trade_id) FROM trades)""";
+
+    private static final String DAILY_IN_DECEMBER = """
+            UPDATE partition_plan SET unit = 'day';
+            SELECT ensure_partition(plan, day)
+            FROM partition_plan plan, generate_series(timestamptz '2024-12-01Z', '2024-12-31Z', '24 hours') day
+            WHERE table_name = 'order_rows'""";
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final OrderRows rows = new OrderRows(new InstrumentDirectory());
@@ -82,6 +92,25 @@ class OrderLookUpTest {
             assertThat(rows.byIds(connection, ids, owner -> false)).isEmpty();
             assertThat(rows.byIds(connection, List.of(0L, Long.MAX_VALUE), owner -> true))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void shouldSearchAMonthAndTheDaysWithinItAsOnePeriod() throws SQLException {
+        final Instant december = GeneratedLedger.startOf(MONTHS - 1);
+        try (Connection connection = postgres.connect(postgres.createDatabase(YEAR))) {
+            Sql.execute(connection, DAILY_IN_DECEMBER);
+            CompactLedger.rewriteFrom(connection, december.plus(Duration.ofDays(14)));
+            final long id = Sql.number(connection, "SELECT max(order_id) FROM order_rows");
+
+            final Span first = OrderPeriods.searchOrder(connection, id, id).get(0);
+
+            assertThat(Instant.EPOCH.plusNanos(first.fromNs())).isEqualTo(december);
+            assertThat(Instant.EPOCH.plusNanos(first.beforeNs())).isEqualTo(GeneratedLedger.startOf(MONTHS));
+            final List<Long> ids = ids(connection);
+            assertThat(rows.byIds(connection, ids, owner -> true))
+                    .extracting(OrderRecord::orderId)
+                    .isEqualTo(ids);
         }
     }
 
