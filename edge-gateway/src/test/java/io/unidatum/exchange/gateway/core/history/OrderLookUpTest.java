@@ -47,6 +47,8 @@ class OrderLookUpTest {
             UPDATE trades SET traded_at = '2024-01-10Z' WHERE trade_id = (SELECT max(trade_id) FROM trades)""";
 
     private static final String DAILY_IN_DECEMBER = """
+            DROP TABLE order_rows_2024_12_01;
+            DELETE FROM partitions WHERE name = 'order_rows_2024_12_01';
             UPDATE partition_plan SET unit = 'day';
             SELECT ensure_partition(plan, day)
             FROM partition_plan plan, generate_series(timestamptz '2024-12-01Z', '2024-12-31Z', '24 hours') day
