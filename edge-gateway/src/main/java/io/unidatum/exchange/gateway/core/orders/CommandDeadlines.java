@@ -27,10 +27,11 @@ final class CommandDeadlines {
     /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
     private static final long MAX_LIFE_MS = 28_000;
 
-    /** Cluster time that is further ahead than this is catching up, and may run slow by one part in 16. */
+    /** Cluster time that is further ahead than this runs slow until real time has caught up. */
     private static final long IN_STEP_MS = 2_000;
 
-    private static final long SLOWING_DIVISOR = 16;
+    /** Cluster time approaches real time by running fast or slow, by at most one part in this many. */
+    private static final long SLEW_DIVISOR = 16;
 
     private final LongSupplier clusterTimeNs;
     private final LongSupplier clusterAheadMs;
@@ -72,10 +73,19 @@ final class CommandDeadlines {
                 && TimeUnit.NANOSECONDS.toMillis(placedNs) > lateTimeMs(time, nowMs);
     }
 
-    /** Converts a recent cluster time to real time, in ns. While cluster time runs slow, the result errs late. */
+    /**
+     * Converts a recent cluster time to real time, in ns. The result errs late, because an early one would make the
+     * copy of a request look newer than its original.
+     */
     long realTimeNs(final long timeNs) {
         final long aheadMs = clusterAheadMs.getAsLong();
-        return Math.abs(aheadMs) > IN_STEP_MS ? timeNs - TimeUnit.MILLISECONDS.toNanos(aheadMs) : timeNs;
+        if (aheadMs > IN_STEP_MS) {
+            return timeNs - TimeUnit.MILLISECONDS.toNanos(aheadMs);
+        }
+        final long behindNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, -aheadMs));
+        // Cluster time may have been further behind then, even if it has caught up by now.
+        final long gainedNs = Math.max(0, clusterTimeNs.getAsLong() - timeNs) / SLEW_DIVISOR;
+        return timeNs + behindNs + gainedNs;
     }
 
     /**
@@ -110,7 +120,7 @@ final class CommandDeadlines {
     /** Returns the cluster time of a late request. In doubt it errs towards the present, so that more is cancelled. */
     private long lateTimeMs(final RequestTime time, final long nowMs) {
         final long aheadMs = clusterAheadMs.getAsLong();
-        final long slowingMs = aheadMs > IN_STEP_MS ? (nowMs - time.epochMs()) / SLOWING_DIVISOR : 0;
+        final long slowingMs = aheadMs > IN_STEP_MS ? (nowMs - time.epochMs()) / SLEW_DIVISOR : 0;
         return time.epochMs() + aheadMs + slowingMs;
     }
 

@@ -27,6 +27,20 @@ class CommandDeadlinesTest {
     }
 
     @Test
+    void shouldNotConvertAnOrdersTimeTooEarlyWhileClusterTimeIsBehindOrHasJustCaughtUp() {
+        for (final long behindMs : new long[] {0, 1_500, 300_000}) {
+            final long timeNs = (nowMs - behindMs) * MILLI;
+            final CommandDeadlines behind =
+                    new CommandDeadlines(() -> timeNs, () -> -behindMs, () -> EncodingVersions.DEADLINES);
+
+            assertThat(behind.realTimeNs(timeNs)).isEqualTo(nowMs * MILLI);
+            // Cluster time that catches up advances by 17 s in 16 s.
+            assertThat(behind.realTimeNs(timeNs - 17_000 * MILLI))
+                    .isBetween((nowMs - 16_000) * MILLI, (nowMs - 15_900) * MILLI);
+        }
+    }
+
+    @Test
     void shouldStartTheDeadlineAtTheClientsTimeAndCapItsWindow() {
         assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(RequestTime.ofClient(nowMs - 3_000, 60_000))))
                 .isEqualTo(clusterNs + 17_000 * MILLI);
