@@ -278,6 +278,14 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
+     * Returns the cluster time after its latest jump forward, or 0. It jumps if it is behind when a term begins, and
+     * {@link #clusterTimeAheadMs} does not hold for earlier times.
+     */
+    public long lastTimeJumpNs() {
+        return agent.lastTimeJumpNs();
+    }
+
+    /**
      * Whether this process has just been paused, and may still have to open a new session. Cancels wait for that
      * session, although the cluster has been silent for too long.
      */

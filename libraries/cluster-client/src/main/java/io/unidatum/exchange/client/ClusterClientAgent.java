@@ -111,8 +111,9 @@ final class ClusterClientAgent implements Agent, EgressListener {
             work += session.poll(aeron, nowNs);
             if (session.takeNew()) {
                 clusterSessionId = session.clusterSessionId();
-                onNewTerm(session.leadershipTermId(), session.leaderMemberId());
                 recordResponse(nowNs);
+                // This comes second, because a response postpones the query that tells the cluster's time.
+                onNewTerm(session.leadershipTermId(), session.leaderMemberId());
                 hasSessionResponse = false;
                 clock.onNewSession();
             }
@@ -273,6 +274,10 @@ final class ClusterClientAgent implements Agent, EgressListener {
 
     long clusterTimeAheadMs() {
         return clock.aheadMs();
+    }
+
+    long lastTimeJumpNs() {
+        return clock.lastJumpNs();
     }
 
     boolean isResuming() {

@@ -13,17 +13,25 @@ import java.util.concurrent.TimeUnit;
 final class ClusterClock {
     static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
+    /** Slewing and the delay of responses raise the estimate by far less than this. */
+    private static final long JUMP_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long MILLI_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MAX_READING_NS = MILLI_NS / 10;
     private static final int MAX_READINGS = 4;
 
     private volatile long offsetNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
+    private volatile long lastJumpNs;
     private boolean hasResponse;
     private long periodStartNs;
     private long bestOfPeriodNs;
 
     void onClusterTime(final long clusterTimeNs, final long nowNs) {
         final long sampleNs = clusterTimeNs - nowNs;
+        // This comes first, so that a thread that reads the new offset also sees the jump.
+        if (sampleNs - offsetNs > JUMP_NS || !hasResponse && lastJumpNs > clusterTimeNs) {
+            lastJumpNs = clusterTimeNs;
+        }
         if (!hasResponse || nowNs - periodStartNs >= PERIOD_NS) {
             offsetNs = hasResponse ? Math.max(bestOfPeriodNs, sampleNs) : sampleNs;
             hasResponse = true;
@@ -46,6 +54,11 @@ final class ClusterClock {
 
     long timeNs(final long nowNs) {
         return nowNs + offsetNs;
+    }
+
+    /** Returns the first cluster time that was seen after its latest jump forward, or 0 if there has been none. */
+    long lastJumpNs() {
+        return lastJumpNs;
     }
 
     /** Returns how far cluster time is ahead of this machine's wall clock, rounded up to whole ms. */

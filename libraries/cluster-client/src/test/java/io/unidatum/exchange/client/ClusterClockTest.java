@@ -21,6 +21,20 @@ class ClusterClockTest {
     }
 
     @Test
+    void shouldRememberAJumpUntilTheClusterIsRestoredToAnEarlierTime() {
+        clock.onClusterTime(START, 0);
+        clock.onClusterTime(START + 61 * SECOND, SECOND);
+        clock.onClusterTime(START + 62 * SECOND + SECOND / 16, 2 * SECOND);
+        clock.onNewSession();
+        clock.onClusterTime(START + 63 * SECOND, 3 * SECOND);
+        assertThat(clock.lastJumpNs()).isEqualTo(START + 61 * SECOND);
+
+        clock.onNewSession();
+        clock.onClusterTime(START, 4 * SECOND);
+        assertThat(clock.lastJumpNs()).isEqualTo(START);
+    }
+
+    @Test
     void shouldFollowAClusterWhoseTimeJumpsAheadOrFallsBehind() {
         clock.onClusterTime(START, 0);
         clock.onClusterTime(START + 3_600 * SECOND, 1);

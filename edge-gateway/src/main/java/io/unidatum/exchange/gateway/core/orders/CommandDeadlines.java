@@ -27,20 +27,28 @@ final class CommandDeadlines {
     /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
     private static final long MAX_LIFE_MS = 28_000;
 
-    /** Cluster time that is further ahead than this runs slow until real time has caught up. */
+    /** Cluster time that is further from real time than this runs slow or fast until they agree. */
     private static final long IN_STEP_MS = 2_000;
 
     /** Cluster time approaches real time by running fast or slow, by at most one part in this many. */
     private static final long SLEW_DIVISOR = 16;
 
+    /** The comparison with a request's time allows for this much difference between the exchange's clocks. */
+    private static final long TOLERATED_GAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final LongSupplier clusterTimeNs;
     private final LongSupplier clusterAheadMs;
+    private final LongSupplier lastJumpNs;
     private final IntSupplier encodingVersion;
 
     CommandDeadlines(
-            final LongSupplier clusterTimeNs, final LongSupplier clusterAheadMs, final IntSupplier encodingVersion) {
+            final LongSupplier clusterTimeNs,
+            final LongSupplier clusterAheadMs,
+            final LongSupplier lastJumpNs,
+            final IntSupplier encodingVersion) {
         this.clusterTimeNs = clusterTimeNs;
         this.clusterAheadMs = clusterAheadMs;
+        this.lastJumpNs = lastJumpNs;
         this.encodingVersion = encodingVersion;
     }
 
@@ -60,8 +68,8 @@ final class CommandDeadlines {
             return endOfMemoryNs();
         }
         final long nowMs = System.currentTimeMillis();
-        return time.isLate(nowMs)
-                ? ValidUntil.window(lateTimeMs(time, nowMs), time.windowMs(), time.isFromClient())
+        return time.isLate(nowMs) || clusterAheadMs.getAsLong() < -IN_STEP_MS
+                ? ValidUntil.window(cancelTimeMs(time, nowMs), time.windowMs(), time.isFromClient())
                 : ofOrder(time);
     }
 
@@ -70,7 +78,7 @@ final class CommandDeadlines {
         final long nowMs = System.currentTimeMillis();
         return time.isFromClient()
                 && time.isLate(nowMs)
-                && TimeUnit.NANOSECONDS.toMillis(placedNs) > lateTimeMs(time, nowMs);
+                && TimeUnit.NANOSECONDS.toMillis(placedNs) > cancelTimeMs(time, nowMs);
     }
 
     /**
@@ -79,13 +87,15 @@ final class CommandDeadlines {
      */
     long realTimeNs(final long timeNs) {
         final long aheadMs = clusterAheadMs.getAsLong();
+        // What preceded a jump of cluster time is known only to be no later than the jump.
+        final long latestNs = Math.max(timeNs, lastJumpNs.getAsLong());
         if (aheadMs > IN_STEP_MS) {
-            return timeNs - TimeUnit.MILLISECONDS.toNanos(aheadMs);
+            return latestNs - TimeUnit.MILLISECONDS.toNanos(aheadMs);
         }
         final long behindNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, -aheadMs));
         // Cluster time may have been further behind then, even if it has caught up by now.
-        final long gainedNs = Math.max(0, clusterTimeNs.getAsLong() - timeNs) / SLEW_DIVISOR;
-        return timeNs + behindNs + gainedNs;
+        final long gainedNs = (clusterTimeNs.getAsLong() - latestNs) / SLEW_DIVISOR;
+        return latestNs + behindNs + Math.max(0, gainedNs - TOLERATED_GAIN_NS);
     }
 
     /**
@@ -117,9 +127,13 @@ final class CommandDeadlines {
                         == Long.MAX_VALUE;
     }
 
-    /** Returns the cluster time of a late request. In doubt it errs towards the present, so that more is cancelled. */
-    private long lateTimeMs(final RequestTime time, final long nowMs) {
+    /** Returns the cluster time of a cancel. In doubt it errs towards the present, so that more is cancelled. */
+    private long cancelTimeMs(final RequestTime time, final long nowMs) {
         final long aheadMs = clusterAheadMs.getAsLong();
+        if (aheadMs < 0) {
+            // The lag may have arisen since the request was made, as it does when all machines are paused.
+            return Math.min(time.epochMs(), nowMs + aheadMs);
+        }
         final long slowingMs = aheadMs > IN_STEP_MS ? (nowMs - time.epochMs()) / SLEW_DIVISOR : 0;
         return time.epochMs() + aheadMs + slowingMs;
     }

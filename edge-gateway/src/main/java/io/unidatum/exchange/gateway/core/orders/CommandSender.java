@@ -68,8 +68,8 @@ public final class CommandSender {
         this.window = window;
         this.version = version;
         this.minNotional = new MinNotionalRule(version);
-        this.deadlines =
-                new CommandDeadlines(client::clusterTimeNs, client::clusterTimeAheadMs, version::encodingVersion);
+        this.deadlines = new CommandDeadlines(
+                client::clusterTimeNs, client::clusterTimeAheadMs, client::lastTimeJumpNs, version::encodingVersion);
         this.roundTrips = roundTrips;
         this.leaderTimeoutNs = leaderTimeout.toNanos();
         this.timeoutNs = timeout.toNanos();

@@ -19,7 +19,8 @@ class CommandDeadlinesTest {
 
     private int version = EncodingVersions.DEADLINES;
 
-    private final CommandDeadlines deadlines = new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> version);
+    private final CommandDeadlines deadlines =
+            new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> 0, () -> version);
 
     @Test
     void shouldConvertAnOrdersTimeToRealTimeWhileClusterTimeIsAhead() {
@@ -30,13 +31,12 @@ class CommandDeadlinesTest {
     void shouldNotConvertAnOrdersTimeTooEarlyWhileClusterTimeIsBehindOrHasJustCaughtUp() {
         for (final long behindMs : new long[] {0, 1_500, 300_000}) {
             final long timeNs = (nowMs - behindMs) * MILLI;
-            final CommandDeadlines behind =
-                    new CommandDeadlines(() -> timeNs, () -> -behindMs, () -> EncodingVersions.DEADLINES);
+            final CommandDeadlines behind = new CommandDeadlines(() -> timeNs, () -> -behindMs, () -> 0, () -> version);
 
-            assertThat(behind.realTimeNs(timeNs)).isEqualTo(nowMs * MILLI);
-            // Cluster time that catches up advances by 17 s in 16 s.
+            assertThat(behind.realTimeNs(timeNs - 1_500 * MILLI)).isEqualTo((nowMs - 1_500) * MILLI);
+            // Cluster time that catches up advances by 17 s in 16 s. An error of 100 ms is tolerated.
             assertThat(behind.realTimeNs(timeNs - 17_000 * MILLI))
-                    .isBetween((nowMs - 16_000) * MILLI, (nowMs - 15_900) * MILLI);
+                    .isBetween((nowMs - 16_100) * MILLI, (nowMs - 16_000) * MILLI);
         }
     }
 
@@ -56,6 +56,19 @@ class CommandDeadlinesTest {
         assertThat(deadlines.spares(late, clusterNs)).isTrue();
         assertThat(deadlines.spares(RequestTime.notBefore(late.epochMs()), clusterNs))
                 .isFalse();
+    }
+
+    @Test
+    void shouldNotSpareOrdersThatWerePlacedBeforeClusterTimeFellBehind() {
+        final long pausedNs = (nowMs - 60_000) * MILLI;
+        final CommandDeadlines behind = new CommandDeadlines(() -> pausedNs, () -> -60_000, () -> 0, () -> version);
+
+        for (final RequestTime cancel : new RequestTime[] {late, RequestTime.ofClient(nowMs - 10_000)}) {
+            assertThat(ValidUntil.sparesAfterNs(behind.ofCancel(cancel))).isGreaterThanOrEqualTo(pausedNs);
+            assertThat(behind.spares(cancel, pausedNs)).isFalse();
+        }
+        assertThat(behind.spares(RequestTime.ofClient(nowMs - 90_000), pausedNs))
+                .isTrue();
     }
 
     @Test

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Replays signed requests while the exchange's time is behind the gateway's clock, as it is after all clocks were
- * stepped forward. The lag must not make a copy look newer than its original.
+ * Sends signed requests while the exchange's time is behind the gateway's clock, as it is after all clocks were stepped
+ * forward. The lag must not make a copy look newer than its original, nor a cancel older than its orders.
  */
 @Slow
 class TradingWithTimeBehindTest {
@@ -30,6 +30,7 @@ class TradingWithTimeBehindTest {
 
     private final AtomicLong lagNs = new AtomicLong();
 
+    private SlewedClock clock;
     private Exchange exchange;
     private SpotApiClient trader;
     private SpotApiClient other;
@@ -74,10 +75,34 @@ class TradingWithTimeBehindTest {
         assertPlacedWhenSignedAgain(ORDER);
     }
 
+    @Test
+    void shouldRecogniseACopyAfterTheExchangesTimeHasJumpedAsAtAnElection() {
+        launchBehind(Duration.ofSeconds(4));
+        final long signedMs = placeAndCancel();
+        lagNs.set(0);
+        clock.set(clock.systemTime());
+        other.send("POST", "order", SpotApiClient.limit("SELL", "1", "101", ""));
+
+        assertThat(trader.sendAt(signedMs, "POST", "order", ORDER).text("msg")).isEqualTo("Duplicate order sent.");
+        assertPlacedWhenSignedAgain(ORDER);
+    }
+
+    @Test
+    void shouldCancelAllOrdersForARequestThatWasSignedWhileTheMachinesWerePaused() {
+        launchBehind(Duration.ofSeconds(4));
+        // Before the pause, the exchange's time was the real time.
+        final long pausedMs =
+                trader.send("POST", "order", ORDER).json().path("transactTime").asLong();
+
+        trader.sendAt(pausedMs + 1_000, "DELETE", "openOrders", SYMBOL + "&recvWindow=1000");
+
+        assertThat(trader.send("GET", "openOrders", SYMBOL).json()).isEmpty();
+    }
+
     private void launchBehind(final Duration lag) {
         lagNs.set(lag.toNanos());
-        exchange = Exchange.launchNode(ctx ->
-                ctx.clock = new SlewedClock(() -> HighResolutionClock.epochNanos() - lagNs.get(), System::nanoTime));
+        clock = new SlewedClock(() -> HighResolutionClock.epochNanos() - lagNs.get(), System::nanoTime);
+        exchange = Exchange.launchNode(ctx -> ctx.clock = clock);
         final long key = exchange.createApiKey(1001, true, true);
         final long otherKey = exchange.createApiKey(1002, true, true);
         exchange.parts().startPublisher(ctx -> {});

@@ -85,6 +85,7 @@ class OperatorClient implements AutoCloseable {
         final OperatorClient operator = open(key, members, egressHost);
         try {
             operator.awaitConnected(timeoutNs);
+            operator.awaitClusterTime(timeoutNs);
         } catch (final RuntimeException ex) {
             operator.close();
             throw ex;
@@ -174,6 +175,15 @@ class OperatorClient implements AutoCloseable {
     public void close() {
         client.close();
         driver.close();
+    }
+
+    /** A deadline by this machine's clock is refused while the exchange's time is far from it. */
+    private void awaitClusterTime(final long timeoutNs) {
+        try {
+            client.journalEnd(timeoutNs).join();
+        } catch (final CompletionException ex) {
+            throw new UserError("the cluster accepted a session, but does not answer on it; nothing was sent");
+        }
     }
 
     private void awaitConnected(final long timeoutNs) {
