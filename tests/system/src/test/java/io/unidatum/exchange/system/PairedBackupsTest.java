@@ -121,6 +121,16 @@ class PairedBackupsTest {
     }
 
     @Test
+    void shouldNotCallABackupCompleteThatLacksPostgres() throws Exception {
+        final Path pair = exchange.backups().get(0);
+        final Path nodesAlone = Files.createSymbolicLink(folder.resolve(pair.getFileName()), pair);
+
+        assertThat(exchange.run(0, "restore", "latest", "--check", "--backup-folder", folder))
+                .contains("Backup " + nodesAlone, "PostgreSQL is not part of this backup")
+                .doesNotContain("The backup is complete");
+    }
+
+    @Test
     void shouldRefuseAMemberThatTheClusterDoesNotHave() {
         assertThat(exchange.run(1, "restore", "latest", "--member=1")).contains("members 0 to 0");
     }

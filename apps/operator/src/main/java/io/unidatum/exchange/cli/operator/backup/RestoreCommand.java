@@ -194,7 +194,14 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         if (checkOnly && stored.hasDatabase()) {
             database(stored).check();
         }
-        out().println("The backup is complete and unchanged.");
+        if (stored.hasDatabase()) {
+            out().println("The backup is complete and unchanged.");
+        } else {
+            // This is no error, because 'exchange backup' leaves the database to the operator's own tools.
+            out().println("The nodes' files are complete and unchanged.");
+            out().println("Warning: PostgreSQL is not part of this backup. You also need a backup of the database "
+                    + "that is no newer.");
+        }
         if (checkOnly && stored.hasDatabase()) {
             out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
         }
