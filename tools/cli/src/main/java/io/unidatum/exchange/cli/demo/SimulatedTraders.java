@@ -32,10 +32,12 @@ public final class SimulatedTraders implements AutoCloseable {
      */
     private static final Duration BRISK_TIME = Duration.ofMinutes(45);
 
+    private static final Duration FIRST_QUOTES_TIMEOUT = Duration.ofSeconds(10);
     private static final int BRISK_ROUNDS_PER_INTERVAL = 4;
     private static final int MAX_BACKOFF_ROUNDS = 5;
     private static final int CONNECTIONS = 2;
 
+    private final CountDownLatch quoted = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Daemons.named("simulated-traders").newThread(this::run);
     private final String host;
@@ -65,8 +67,10 @@ public final class SimulatedTraders implements AutoCloseable {
         this.events = events;
     }
 
-    public void start() {
+    /** Starts trading, and waits a limited time for the first quotes. The traders keep trying after that. */
+    public void start() throws InterruptedException {
         thread.start();
+        quoted.await(FIRST_QUOTES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Stops trading and cancels the quotes. If the exchange is unavailable, its dead-man timer cancels them later. */
@@ -104,6 +108,7 @@ public final class SimulatedTraders implements AutoCloseable {
         do {
             try {
                 rounds.play(gateways.get(gateway));
+                quoted.countDown();
                 if (failures > 0) {
                     events.accept("simulated traders have resumed");
                 }

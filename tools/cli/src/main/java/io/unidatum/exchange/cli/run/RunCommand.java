@@ -87,10 +87,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         Runtime.getRuntime().addShutdownHook(hook);
         final LogWatch logs = LogWatch.begin(folder.logs(), options.run.logBytes());
         try {
-            new StartSequence(options, exchange, folder, supervisor, console).run(secrets);
-            if (options.gateway.ctx.simulatedTraders) {
-                traders.start();
-            }
+            new StartSequence(options, exchange, folder, supervisor, console).run(secrets, traders);
             // Block indefinitely; on a signal, the shutdown hook stops the processes.
             new CountDownLatch(1).await();
         } catch (final RuntimeException ex) {

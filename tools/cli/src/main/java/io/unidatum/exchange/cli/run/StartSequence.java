@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
 import io.unidatum.exchange.cli.memory.ProcessReport;
@@ -68,7 +69,7 @@ final class StartSequence {
      *
      * @throws UserError if something does not start.
      */
-    void run(final RunSecrets secrets) throws InterruptedException {
+    void run(final RunSecrets secrets, final SimulatedTraders traders) throws InterruptedException {
         console.line("Starting the exchange in " + folder.root());
         final ExecutorService executor = Executors.newCachedThreadPool(Daemons.named("start"));
         final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("progress"));
@@ -109,6 +110,10 @@ final class StartSequence {
             }
             awaitHealthy();
             warnOfCapacity();
+            if (options.gateway.ctx.simulatedTraders) {
+                // The welcome message suggests a market order, which needs quotes.
+                traders.start();
+            }
         } finally {
             timer.shutdownNow();
             executor.shutdownNow();

@@ -87,7 +87,19 @@ class SimulatedTradersTest {
     }
 
     @Test
-    void shouldFailOverToTheNextGatewayAndCancelTheQuotesWhenClosed() {
+    void shouldQuoteEveryMarketBeforeTheStartReturns() throws InterruptedException {
+        final List<Integer> ports = List.of(FreePorts.basePort(1), exchange.restPort());
+        try (SimulatedTraders traders =
+                new SimulatedTraders(HOST, ports, Duration.ofMillis(500), Duration.ofMinutes(1), events::add)) {
+            traders.start();
+
+            assertThat(SYMBOLS).noneMatch(symbol -> openOrders(SimulatedTraders.MAKER, symbol)
+                    .isEmpty());
+        }
+    }
+
+    @Test
+    void shouldFailOverToTheNextGatewayAndCancelTheQuotesWhenClosed() throws InterruptedException {
         final List<Integer> ports = List.of(FreePorts.basePort(1), exchange.restPort());
         try (SimulatedTraders traders =
                 new SimulatedTraders(HOST, ports, Duration.ofMillis(10), Duration.ofMinutes(1), events::add)) {
