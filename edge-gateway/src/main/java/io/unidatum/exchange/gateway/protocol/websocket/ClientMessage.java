@@ -41,6 +41,7 @@ record ClientMessage(
 
     private static final String TYPES =
             "subscribe, unsubscribe, auth, logout, heartbeat, ping, or for orders " + OrderMessages.Kind.names();
+    private static final String CHANNELS = "orderbook, level3, level3_complete, trades, ticker, candles or account";
     private static final int DEFAULT_DEPTH = 20;
     private static final int MAX_SYMBOLS = 1_000;
     private static final int DEFAULT_GRACE_MS = 5_000;
@@ -139,16 +140,13 @@ record ClientMessage(
     private static List<Channel> channels(final ObjectNode json) {
         final List<String> names = texts(json, "channel", "channels");
         if (names.isEmpty()) {
-            throw ApiError.badRequest(
-                    "MISSING_CHANNEL",
-                    "channel is missing: orderbook, level3, level3_complete, trades, ticker, candles or account");
+            throw ApiError.badRequest("MISSING_CHANNEL", "channel is missing: " + CHANNELS);
         }
         final List<Channel> channels = new ArrayList<>();
         for (final String name : names) {
             final Channel channel = Channel.of(name);
             if (channel == null) {
-                throw ApiError.badRequest(
-                        "UNKNOWN_CHANNEL", "channel must be orderbook, level3, trades, ticker, candles or account");
+                throw ApiError.badRequest("UNKNOWN_CHANNEL", "channel must be " + CHANNELS);
             }
             if (!channels.contains(channel)) {
                 channels.add(channel);

@@ -317,7 +317,8 @@ class WebSocketTest {
             expectError(client, "MISSING_TYPE", "{}");
             expectError(client, "UNKNOWN_TYPE", "{\"type\":\"dance\"}");
             expectError(client, "MISSING_CHANNEL", "{\"type\":\"subscribe\"}");
-            expectError(client, "UNKNOWN_CHANNEL", "{\"type\":\"subscribe\",\"channel\":\"gossip\"}");
+            assertThat(expectError(client, "UNKNOWN_CHANNEL", "{\"type\":\"subscribe\",\"channel\":\"gossip\"}"))
+                    .contains("level3_complete");
             expectError(client, "MISSING_SYMBOL", "{\"type\":\"subscribe\",\"channel\":\"ticker\"}");
             expectError(client, "UNKNOWN_SYMBOL", "{\"type\":\"subscribe\",\"channel\":\"ticker\",\"symbol\":\"A/B\"}");
             expectError(
@@ -433,10 +434,11 @@ class WebSocketTest {
                 + RestClient.signature(apiKey, 1, timestamp, "AUTH", connectionId, null, null) + "\"}";
     }
 
-    private static void expectError(final WsClient client, final String code, final String message) {
+    private static String expectError(final WsClient client, final String code, final String message) {
         final JsonNode error = client.send(message).next("error");
         assertThat(error.get("code").asText()).as(message).isEqualTo(code);
         assertThat(error.get("message").asText()).isNotBlank();
+        return error.get("message").asText();
     }
 
     private static boolean event(final JsonNode message, final String event) {
