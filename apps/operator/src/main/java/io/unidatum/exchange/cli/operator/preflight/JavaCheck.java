@@ -31,7 +31,8 @@ record JavaCheck(Runtime.Version version, String home, boolean isChosenByVariabl
                     JAVA,
                     jdk + " is slower than JDK " + MEASURED_VERSION + ", above all after a start: "
                             + (isChosenByVariable ? "unset JAVA_HOME, and " : "")
-                            + "install the package exchange-runtime (see 'exchange manual runtime')");
+                            + "install the package exchange-runtime or, for a clone of the repository, JDK "
+                            + MEASURED_VERSION + " (see 'exchange manual runtime')");
         } else if (!usesCache) {
             findings.warn(
                     JAVA,

@@ -11,7 +11,7 @@ class JavaCheckTest {
     void shouldNameASlowerRuntimeAndThePackageThatReplacesIt() {
         assertThat(report("17.0.15", false, false))
                 .startsWith("BEWARE  Java: JDK 17.0.15 in /jdk is slower than JDK 25")
-                .contains("install the package exchange-runtime")
+                .contains("install the package exchange-runtime", "for a clone of the repository, JDK 25")
                 .doesNotContain("JAVA_HOME");
     }
 
