@@ -105,12 +105,11 @@ class HousekeepingTest {
             resting = accept(gateway, order(100)).orderId();
         }
         try (JournalLoad load = new JournalLoad(cluster)) {
-            await("order entry to be suspended", () -> {
-                if (!leader().facts().retention().orderEntrySuspended()) {
-                    load.quote();
-                }
-                return leader().facts().retention().orderEntrySuspended();
-            });
+            // The load is limited in bytes, because its duration depends on the machine.
+            while (!isOrderEntrySuspended() && leader().facts().journalPosition() < LIMIT) {
+                load.quote();
+            }
+            await("order entry to be suspended", this::isOrderEntrySuspended);
             try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
                 assertThat(gateway.send(order(101)).reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
                 accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT + 1, resting));
@@ -134,11 +133,12 @@ class HousekeepingTest {
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);
         try (JournalLoad load = new JournalLoad(cluster)) {
-            await("the log to be trimmed", () -> {
+            while (!isLogTrimmed() && leader().facts().servicePosition() < 2L * SEGMENT) {
                 load.sendRejected();
-                return leader().housekeepingFacts().logStart() > 0;
-            });
+                awaitSnapshotThatIsDue();
+            }
         }
+        await("the log to be trimmed", this::isLogTrimmed);
         errors.expected();
         cluster.start(away);
         final List<String> seen = new ArrayList<>();
@@ -194,6 +194,14 @@ class HousekeepingTest {
             final long id = accept(gateway, order(100)).orderId();
             accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT + 1, id));
         }
+    }
+
+    private boolean isOrderEntrySuspended() {
+        return leader().facts().retention().orderEntrySuspended();
+    }
+
+    private boolean isLogTrimmed() {
+        return leader().housekeepingFacts().logStart() > 0;
     }
 
     private ExchangeNode leader() {
