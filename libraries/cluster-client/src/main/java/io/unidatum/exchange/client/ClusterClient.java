@@ -83,6 +83,15 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
+     * Signs every further command that needs a proof. Otherwise the client learns from a reject that the cluster
+     * requires proofs, and later commands can overtake those that it submits again. Call it only if encoding version 4
+     * is known to be enabled, because a cluster rejects proofs before that.
+     */
+    public void requireProofs() {
+        proven.requireProofs();
+    }
+
+    /**
      * Submits a copy of a command without blocking. Signs it if required ({@link CommandProof}), which takes about 0.5
      * ms.
      *

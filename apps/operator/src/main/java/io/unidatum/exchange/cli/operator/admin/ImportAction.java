@@ -203,6 +203,8 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
             final AssetView asset,
             final String label,
             final long checkedSequence) {
+        // Statements list the payments in the order of their deposits, which should be that of the file.
+        client.requireProofs();
         final List<String> rejects = new ArrayList<>();
         long lastSequence = 0;
         for (int first = 0; first < credits.size(); first += BATCH_SIZE) {

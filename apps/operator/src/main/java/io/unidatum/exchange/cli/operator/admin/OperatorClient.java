@@ -141,6 +141,11 @@ class OperatorClient implements AutoCloseable {
         return this;
     }
 
+    /** Signs commands at once, so that they do not overtake each other: see {@link ClusterClient#requireProofs}. */
+    void requireProofs() {
+        live().client.requireProofs();
+    }
+
     /** Sends a command. The future completes with the result, whether the command is accepted or rejected. */
     CompletableFuture<CommandResult> send(final AdminRequest request) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);

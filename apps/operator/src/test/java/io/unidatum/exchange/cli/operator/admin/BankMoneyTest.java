@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +53,7 @@ class BankMoneyTest {
         folder = temporary;
         database = new TestDatabase(TestPostgres.shared());
         exchange = new ExchangeBuilder()
-                .fundedAccounts(14)
+                .fundedAccounts(15)
                 .ledger(database::configureLedger)
                 .launch();
         exchange.cluster().operatorKey().save(folder.resolve("operator.key"));
@@ -107,6 +109,24 @@ class BankMoneyTest {
         assertThat(deposits(1001))
                 .containsExactly("100 2026-12-01 RF33141001 Bank transfer", "100 2026-12-01 RF33141001 Bank transfer");
         assertThat(deposits(1002)).containsExactly("1250.5 W-1 Bank transfer", "7 W-3");
+    }
+
+    /** Each import opens a session, whose first commands are the ones that later commands could overtake. */
+    @Test
+    void shouldCreditRowsInTheOrderOfTheFile() throws IOException, SQLException {
+        final int files = 5;
+        final int rows = 40;
+        for (int file = 0; file < files; file++) {
+            final String content = IntStream.rangeClosed(file * rows + 1, (file + 1) * rows)
+                    .mapToObj(number -> "1015,%d,Row %<d\n".formatted(number))
+                    .collect(Collectors.joining());
+            importFile("account,amount,reference\n" + content, "--credit");
+        }
+
+        assertThat(deposits(1015))
+                .containsExactlyElementsOf(IntStream.rangeClosed(1, files * rows)
+                        .mapToObj(number -> "%d Row %<d Bank transfer".formatted(number))
+                        .toList());
     }
 
     @Test
