@@ -64,7 +64,7 @@ record LedgerPayments(Connection connection) {
     private static final String IMPORTED_RECENTLY = """
             SELECT d.reference FROM desk.imported_payments i JOIN deposits d USING (deposit_id)
             WHERE i.account_id = ? AND i.amount = ? AND d.asset_id = ? AND d.credited_at > now() - interval '7 days'
-            LIMIT 1""";
+              AND d.reference IS NOT NULL LIMIT 1""";
 
     private static final String RECORD = """
             INSERT INTO desk.imported_payments (deposit_id, account_id, amount, paid_on, label, file_hash, line, author)
@@ -171,9 +171,8 @@ record LedgerPayments(Connection connection) {
 
     /** Returns the reference of a payment with this account and amount that was imported within the last week. */
     Optional<String> importedRecently(final long account, final int assetId, final long amount) throws SQLException {
-        return Sql.list(connection, IMPORTED_RECENTLY, row -> row.getString(1), account, amount, assetId).stream()
-                .filter(Objects::nonNull)
-                .findFirst();
+        return Optional.ofNullable(
+                Sql.find(connection, IMPORTED_RECENTLY, row -> row.getString(1), account, amount, assetId));
     }
 
     /** Records where payments come from, before they are credited. */
