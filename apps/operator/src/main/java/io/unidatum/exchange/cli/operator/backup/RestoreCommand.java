@@ -50,6 +50,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
     private static final Logger LOGGER = LoggerFactory.getLogger(RestoreCommand.class);
     private static final Path LATEST = Path.of("latest");
     private static final int UNFINISHED = 2;
+    private static final String COMPLETE = "The backup is complete and unchanged.";
 
     @Mixin
     private ClusterSettings cluster;
@@ -191,19 +192,17 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             return compare(afterSequence == null ? restore.manifest().sequence() : afterSequence);
         }
         restore.verify();
-        if (checkOnly && stored.hasDatabase()) {
-            database(stored).check();
-        }
-        if (stored.hasDatabase()) {
-            out().println("The backup is complete and unchanged.");
-        } else {
+        if (!stored.hasDatabase()) {
             // This is no error, because 'exchange backup' leaves the database to the operator's own tools.
             out().println("The nodes' files are complete and unchanged.");
             out().println("Warning: PostgreSQL is not part of this backup. You also need a backup of the database "
                     + "that is no newer.");
-        }
-        if (checkOnly && stored.hasDatabase()) {
+        } else if (checkOnly) {
+            database(stored).check();
+            out().println(COMPLETE);
             out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
+        } else {
+            out().println(COMPLETE);
         }
         if (!checkOnly) {
             restore(restore);
