@@ -13,6 +13,7 @@ import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,8 @@ record ClientMessage(
 
     private static final String TYPES =
             "subscribe, unsubscribe, auth, logout, heartbeat, ping, or for orders " + OrderMessages.Kind.names();
-    private static final String CHANNELS = "orderbook, level3, level3_complete, trades, ticker, candles or account";
+    private static final String CHANNELS =
+            Stream.of(Channel.values()).map(Channel::text).collect(Collectors.joining(", ", "one of ", ""));
     private static final int DEFAULT_DEPTH = 20;
     private static final int MAX_SYMBOLS = 1_000;
     private static final int DEFAULT_GRACE_MS = 5_000;
