@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class QuoteAmountWorkTest {
-    private static final int MAKERS = 20_000;
+    private static final int MAKERS = 100_000;
 
     /**
      * An order whose amount is too small to buy anything is rejected at no cost to its sender, so it must be cheap to
@@ -36,7 +36,7 @@ final class QuoteAmountWorkTest {
 
         // Visiting every order would take 4 * 10^11 steps, so the timeout only has to detect a hang.
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
-            for (int i = 0; i < 20_000_000; i++) {
+            for (int i = 0; i < 4_000_000; i++) {
                 assertEquals(0, lots(state, amounts, order, 1, ticks, 100));
             }
         });
