@@ -13,6 +13,7 @@ import io.unidatum.exchange.protocol.ProtocolLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,8 +43,8 @@ record ClientMessage(
 
     private static final String TYPES =
             "subscribe, unsubscribe, auth, logout, heartbeat, ping, or for orders " + OrderMessages.Kind.names();
-    private static final String CHANNELS =
-            Stream.of(Channel.values()).map(Channel::text).collect(Collectors.joining(", ", "one of ", ""));
+    private static final String CHANNELS = "one of " + channelNames(channel -> true);
+    private static final String SBE_CHANNELS = channelNames(channel -> channel.sbe() != null);
     private static final int DEFAULT_DEPTH = 20;
     private static final int MAX_SYMBOLS = 1_000;
     private static final int DEFAULT_GRACE_MS = 5_000;
@@ -171,10 +172,13 @@ record ClientMessage(
             return false;
         }
         if (!encoding.equalsIgnoreCase("sbe") || channels.stream().anyMatch(channel -> channel.sbe() == null)) {
-            throw ApiError.badRequest(
-                    "INVALID_FIELD", "encoding must be json, or sbe for orderbook, level3, trades and ticker");
+            throw ApiError.badRequest("INVALID_FIELD", "encoding must be json, or sbe for " + SBE_CHANNELS);
         }
         return true;
+    }
+
+    private static String channelNames(final Predicate<Channel> filter) {
+        return Stream.of(Channel.values()).filter(filter).map(Channel::text).collect(Collectors.joining(", "));
     }
 
     private static CandleInterval interval(final ObjectNode json) {

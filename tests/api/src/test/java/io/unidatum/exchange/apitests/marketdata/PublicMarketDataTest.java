@@ -313,7 +313,10 @@ class PublicMarketDataTest {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             for (final String rest : List.of("\"level3\",\"encoding\":\"xml\"", "\"candles\",\"encoding\":\"sbe\"")) {
                 client.send("{\"type\":\"subscribe\",\"symbol\":\"ETH27/USD\",\"channel\":" + rest + "}");
-                assertThat(client.next("error").get("message").asText()).startsWith("encoding must be json, or sbe");
+                assertThat(client.next("error").get("message").asText())
+                        .startsWith("encoding must be json, or sbe")
+                        .contains("level3_complete")
+                        .doesNotContain("candles");
             }
         }
     }
