@@ -2,9 +2,9 @@
 # The steps 'upgrade' and 'stopped_upgrade' of test-containers, which upgrade an installation of an older build to the
 # last commit. Each works in a clone of this repository, and builds its old images once.
 
-# 0.3.0, the oldest release from which a rolling upgrade starts.
-rolling_build=14404fd9
-# 0.2.1, the last release that needs a stop. It has a single accounts service, and no pgBackRest.
+# 0.4.0, the oldest release from which a rolling upgrade starts.
+rolling_build=5ce367a89
+# 0.2.1, which needs a stop. It has a single accounts service, and no pgBackRest.
 stopped_build=2285f716
 
 # use_build COMMIT IMAGE: has the effect of 'git pull' and 'make build'.

@@ -39,7 +39,7 @@ class OldNodeWatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 5, 8})
+    @ValueSource(ints = {3, 5, 8, 10})
     void shouldNotStartBesideOneNodeThatIsTooOld(final int knownVersion) {
         knows(0, 12);
         knows(2, knownVersion);
@@ -50,7 +50,7 @@ class OldNodeWatchTest {
 
     @Test
     void shouldStartBesideRecentNodesWhoseDataIsOld() {
-        knows(0, 10);
+        knows(0, 11);
         knows(1, 11);
         knows(2, 12);
 

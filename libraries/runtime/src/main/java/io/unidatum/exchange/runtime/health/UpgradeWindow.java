@@ -8,11 +8,11 @@ import java.util.Optional;
  * does not matter, because data of any release opens at its own. Stateless.
  */
 public final class UpgradeWindow {
-    /** The newest encoding version of 0.3.0, the oldest release from which a rolling upgrade starts. */
-    public static final int MIN_KNOWN_VERSION = 10;
+    /** The newest encoding version of 0.4.0, the oldest release from which a rolling upgrade starts. */
+    public static final int MIN_KNOWN_VERSION = 11;
 
-    /** The deployments' scripts give the same advice. */
-    public static final String ADVICE = "A rolling upgrade starts from 0.3.0 or 0.4.0. Stop every process of the"
+    /** The deployments' scripts give the same advice. It names 0.4.0, which every earlier release can roll to. */
+    public static final String ADVICE = "A rolling upgrade starts from 0.4.0 or 0.5.0. Stop every process of the"
             + " exchange before you upgrade, or upgrade to 0.4.0 first: see 'exchange manual upgrade#older-builds'";
 
     private UpgradeWindow() {}

@@ -110,8 +110,8 @@ class UpgradeCheckTest {
 
     @Test
     void shouldAdviseAStopForANodeThatIsTooOldEvenIfItKnowsTheVersion() throws IOException {
-        final List<MemberEndpoints> tooOld = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 8));
-        final List<MemberEndpoints> recent = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 10));
+        final List<MemberEndpoints> tooOld = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 10));
+        final List<MemberEndpoints> recent = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 11));
 
         assertThatThrownBy(() -> KnownVersions.require(tooOld, 6))
                 .isInstanceOf(UserError.class)
