@@ -3,8 +3,6 @@ package io.unidatum.exchange.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.Payment;
@@ -125,15 +123,10 @@ class BitcoinSignerTest extends VaultHarness {
         assertThat(cancelled.coins()).containsExactly(coin(0, 5));
     }
 
-    /** Such a vault rejects unknown fields, and names no payment when it refuses a coin. */
     @Test
-    void shouldLetTheLedgerWorkWithAVaultOfAnEarlierRelease() {
-        final JsonNode request = new ObjectMapper().valueToTree(new PaymentRequest());
-        final String known = "network sequence number withdrawals wallet nonce account recipient asset units price";
-        assertThat(request.fieldNames()).toIterable().containsExactlyInAnyOrder((known + " coins change").split(" "));
-        final String id = coin(1, 1).id();
-        assertThat(CoinClaim.in("the vault does not sign: coin " + id + " is spent already"))
-                .containsExactly(new CoinClaim(id, CoinClaim.UNKNOWN));
+    void shouldNameNoPaymentForACoinThatTheRequestHasTwice() {
+        final Spent coin = coin(0, 5);
+        assertClaimed(asking(5, List.of(coin, coin), 1L), new CoinClaim(coin.id(), CoinClaim.UNKNOWN));
     }
 
     private void assertClaimed(final PaymentRequest request, final CoinClaim claim) {

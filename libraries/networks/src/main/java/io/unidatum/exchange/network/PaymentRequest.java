@@ -1,6 +1,5 @@
 package io.unidatum.exchange.network;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.util.List;
 
@@ -33,11 +32,7 @@ public final class PaymentRequest {
     public Price price = new Price(0, BigInteger.ZERO, BigInteger.ZERO);
     public List<Payment.Spent> coins = List.of();
 
-    /**
-     * The numbers of payments that the ledger has closed, and whose unspent coins it wants to use again. Vaults of
-     * earlier releases reject this field, so it is sent only after a refusal has named such a payment.
-     */
-    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    /** The numbers of payments that the ledger has closed, and whose unspent coins it wants to use again. */
     public List<Long> closed = List.of();
 
     /** The maximum number of change outputs. */

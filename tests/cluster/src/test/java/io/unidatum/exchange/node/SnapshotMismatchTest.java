@@ -51,8 +51,8 @@ class SnapshotMismatchTest {
     void shouldReportAMismatchAndTrimNothingUntilTheSnapshotsAgree() throws IOException {
         cluster.stop(odd);
         final SnapshotFacts first = takeSnapshot();
-        final AtomicReference<OlderNode> response =
-                new AtomicReference<>(OlderNode.of(odd, first.logPosition(), ~first.stateHash()));
+        final AtomicReference<OddNode> response =
+                new AtomicReference<>(OddNode.of(odd, first.logPosition(), ~first.stateHash()));
         final StatusServer standIn =
                 StatusServer.launch("127.0.0.1", cluster.members().get(odd).statusPort(), "node", response::get);
         try (standIn) {
@@ -65,7 +65,7 @@ class SnapshotMismatchTest {
             awaitOnSoundMembers("snapshotsKept", 3);
             assertThat(sound).map(this::recordedSnapshots).containsOnly(3L);
 
-            response.set(OlderNode.of(odd, third.logPosition(), third.stateHash()));
+            response.set(OddNode.of(odd, third.logPosition(), third.stateHash()));
             awaitOnSoundMembers("snapshotMismatches", 0);
             await("trimming", () -> sound.stream().allMatch(member -> recordedSnapshots(member) == 2));
         }
@@ -115,11 +115,11 @@ class SnapshotMismatchTest {
         }
     }
 
-    /** The response of version 0.3.0, which publishes its hash but compares nothing. */
-    record OlderNode(HealthStatus status, int memberId, long snapshotPosition, String snapshotHash)
+    /** The part of a node's health that the other members compare. */
+    record OddNode(HealthStatus status, int memberId, long snapshotPosition, String snapshotHash)
             implements ComponentHealth {
-        static OlderNode of(final int memberId, final long position, final long hash) {
-            return new OlderNode(HealthStatus.UP, memberId, position, String.format("%016x", hash));
+        static OddNode of(final int memberId, final long position, final long hash) {
+            return new OddNode(HealthStatus.UP, memberId, position, String.format("%016x", hash));
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * @param payment the payment's number; {@link #UNKNOWN} if the vault does not state it.
  */
 public record CoinClaim(String coin, long payment) {
-    /** Stands for the number that vaults of earlier releases omit. */
+    /** The vault names no payment if the coin is already an input of the one that it is asked to sign. */
     public static final long UNKNOWN = -1;
 
     /** Keeps a refusal short enough for a log line. The rest is named when the request is repeated. */
