@@ -126,7 +126,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- The manuals of 0.2.0 to 0.4.0 tell users to install a library from source and then depend on that version. For
+      <!-- The manuals of 0.2.0 to 0.5.0 tell users to install a library from source and then depend on that version. For
            their builds to keep working, 'install' also redirects those versions to this one in the local repository. -->
       <id>relocation</id>
       <activation>
@@ -197,6 +197,17 @@
                 <configuration>
                   <file>${project.build.directory}/relocation/0.4.0.pom</file>
                   <pomFile>${project.build.directory}/relocation/0.4.0.pom</pomFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>relocation-0.5.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/relocation/0.5.0.pom</file>
+                  <pomFile>${project.build.directory}/relocation/0.5.0.pom</pomFile>
                 </configuration>
               </execution>
             </executions>
