@@ -1,9 +1,7 @@
 package io.unidatum.exchange.drills.judge;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
@@ -22,17 +20,16 @@ public final class LiveJudge {
     }
 
     /**
-     * Waits until every gateway is live, unless a node runs a build that sends no live frames.
+     * Waits until every gateway is live.
      *
      * @throws IllegalStateException on timeout.
      */
     public void awaitLive(final String after) {
-        if (IntStream.range(0, RunningExchange.NODES.size()).allMatch(this::sendsLiveFrames)) {
-            Await.until("every gateway receives live frames after " + after, timeout, () -> IntStream.range(
-                            0, exchange.copies("GATEWAYS"))
-                    .allMatch(this::isLiveOrOlder));
-            returns++;
-        }
+        Await.until(
+                "every gateway receives live frames after " + after,
+                timeout,
+                () -> IntStream.range(0, exchange.copies("GATEWAYS")).allMatch(this::isLive));
+        returns++;
     }
 
     /** Notes how often the check was made. */
@@ -40,12 +37,7 @@ public final class LiveJudge {
         verdict.note(returns == 0 ? "" : "the gateways returned to live frames after " + returns + " faults");
     }
 
-    private boolean sendsLiveFrames(final int member) {
-        return exchange.nodeHealth(member).path("knownEncodingVersion").asInt() >= EncodingVersions.GROUPS;
-    }
-
-    private boolean isLiveOrOlder(final int gateway) {
-        final JsonNode readModel = exchange.health(gateway).at("/components/gateway/read_model");
-        return readModel.isObject() && readModel.path("live").asBoolean(true);
+    private boolean isLive(final int gateway) {
+        return exchange.health(gateway).at("/components/gateway/read_model/live").asBoolean();
     }
 }
