@@ -1016,6 +1016,10 @@
             <environmentVariables>
               <JAVA_HOME>${java.home}</JAVA_HOME>
             </environmentVariables>
+            <!-- Applies the extension ThreadErrors to every test. -->
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <runOrder>${test.order}</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
