@@ -5,9 +5,8 @@ override comma := ,
 override space := $() $()
 
 override TAG := $(if $(filter test-slow,$(TIER)),slow,!slow)
-override TEST := .ci/surefire surefire:test
-override TEST += $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
-override TEST += $(if $(filter quick,$(TIER)),\
+override OPTIONS := $(if $(TEST_ORDER),-Dtest.order=random -Dsurefire.runOrder.random.seed=$(TEST_ORDER))
+override OPTIONS += $(if $(filter quick,$(TIER)),\
         -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$$(grep -v '^\#' .ci/quick-tests | paste -sd,)")
 
 # A lane tests its modules one after the other. Its number selects its range of ports: see the class FreePorts. The longest
@@ -35,11 +34,11 @@ test-slow: $(LANES) model
 quick: style $(LANES)
 
 $(LANES):
-	@$(if $(MODULES_$@),$(TEST) -pl $(subst $(space),$(comma),$(MODULES_$@)) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
+	@$(if $(MODULES_$@),.ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@)) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
 
 # These tests would starve the lanes, so .ci/tier runs them beforehand: see the annotation UsesSharedExchange.
 alone:
-	@$(TEST) -pl tests/system '-Dgroups=$(TAG) & alone'
+	@.ci/lane alone $(OPTIONS) -pl tests/system '-Dgroups=$(TAG) & alone'
 
 style:
 	@.ci/lint java
