@@ -2,6 +2,7 @@ package io.unidatum.exchange.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,13 +10,21 @@ import org.junit.jupiter.api.Test;
 /** Checks that the optimised book emits the same events as the reference book for random commands. */
 class OrderBookModelTest {
     @Test
-    void shouldMatchTheReferenceNearTheTouch() {
-        Property.tries(300).check(BookCommands.nearTheTouch(), OrderBookModelTest::compare);
+    void shouldMatchTheReferenceInAShortRun() {
+        Property.tries(50).check(BookCommands.nearTheTouch(), OrderBookModelTest::compare);
+        Property.tries(25).check(BookCommands.overAllPrices(), OrderBookModelTest::compare);
     }
 
     @Test
+    @Slow
+    void shouldMatchTheReferenceNearTheTouch() {
+        Property.tries(250).check(BookCommands.nearTheTouch(), OrderBookModelTest::compare);
+    }
+
+    @Test
+    @Slow
     void shouldMatchTheReferenceOverAllPrices() {
-        Property.tries(150).check(BookCommands.overAllPrices(), OrderBookModelTest::compare);
+        Property.tries(125).check(BookCommands.overAllPrices(), OrderBookModelTest::compare);
     }
 
     private static void compare(final List<BookCommand> commands) {

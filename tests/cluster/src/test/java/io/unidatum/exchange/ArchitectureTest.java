@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.book.MatchingBook;
@@ -24,6 +25,7 @@ import java.util.Random;
 
 /** Checks package dependencies. In particular, the engine must not use Aeron, clocks or logging. */
 @AnalyzeClasses(packages = "io.unidatum.exchange", importOptions = ArchitectureTest.NodeModules.class)
+@ArchTag("slow")
 class ArchitectureTest {
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(ExchangeNode.class, MatchingBook.class, Ed25519Key.class, Side.class);

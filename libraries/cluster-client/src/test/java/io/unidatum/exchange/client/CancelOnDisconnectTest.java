@@ -6,6 +6,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,7 @@ class CancelOnDisconnectTest {
     private static final long CONNECTION = 7;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(25);
     private static final long TELLING_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
     /** The time after which both a session and its gateway have timed out. */
     private static final int GATEWAY_GONE_S = 20;
 
@@ -146,9 +147,9 @@ class CancelOnDisconnectTest {
 
     /** Waits for a condition. Meanwhile it reports the connection as open in each new session, as a gateway does. */
     private void await(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        final Deadline deadline = Deadline.after(DEADLINE);
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited in vain for %s", what).isLessThan(deadlineNs);
+            assertThat(deadline.hasPassed()).as("waited in vain for %s", what).isFalse();
             final long session = gateway.clusterSessionId();
             if (session != toldThrough && telling.isDone()) {
                 final TestCommands.Command open =

@@ -13,6 +13,7 @@ import io.unidatum.exchange.engine.fixture.SpecialOrderHistories;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,7 @@ class AllocationTest {
     }
 
     @Test
+    @Slow
     void shouldTradeEveryOrderTypeWithoutAllocating() {
         final SpecialOrderHistories history =
                 new SpecialOrderHistories(SpecialOrderHistories.opened(true), 5).tradingOnly();

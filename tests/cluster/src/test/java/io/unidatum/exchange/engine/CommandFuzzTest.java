@@ -17,6 +17,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Arrays;
 import java.util.Random;
@@ -37,8 +38,18 @@ class CommandFuzzTest {
     private EngineFixture exchange;
 
     @Test
+    void shouldAnswerEveryDamagedCommandInAShortRun() {
+        fuzz(Property.tries(5));
+    }
+
+    @Test
+    @Slow
     void shouldAnswerEveryDamagedCommandAndChangeNothingIfItIsMalformed() {
-        Property.tries(40).check(seeds(), seed -> {
+        fuzz(Property.tries(35));
+    }
+
+    private void fuzz(final Property property) {
+        property.check(seeds(), seed -> {
             random = new Random(seed);
             exchange = SampleCommands.exchange();
             for (int i = 0; i < 250; i++) {

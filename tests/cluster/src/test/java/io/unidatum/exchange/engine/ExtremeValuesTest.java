@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that a command with any field values gets a response, and that a rejected command changes nothing. */
+@Slow
 class ExtremeValuesTest {
     private static final long[] EXTREMES = {
         0, 1, -1, Long.MAX_VALUE, Long.MIN_VALUE, 0x7fff_ffffL, 0x8000_0000L, 0xffffL
@@ -30,7 +31,6 @@ class ExtremeValuesTest {
 
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
-    @Slow
     void shouldRejectOrExecuteEveryExtremeOfEveryField(final SampleCommands sample) {
         final int length = encode(sample).length;
         for (int width = 1; width <= Long.BYTES; width *= 2) {
@@ -59,7 +59,6 @@ class ExtremeValuesTest {
 
     @ParameterizedTest
     @EnumSource(SampleCommands.class)
-    @Slow
     void shouldSurviveRandomMutations(final SampleCommands sample) {
         final Random random = new Random(sample.ordinal());
         for (int i = 0; i < 300; i++) {

@@ -17,6 +17,7 @@ import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * Checks that mass quotes, maker protection, batches, order lists, timers, limits and fees do not allocate once the
  * engine's tables have reached their working size.
  */
+@Slow
 class QuoteAllocationTest {
     private static final int COMMANDS = 5_000;
     private static final int ACCOUNTS = 10;

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 class StateMachineModelTest {
     @Test
     void shouldDoWhatTheModelDoesInAShortRun() {
-        Property.tries(10).check(histories(), StateMachineModelTest::compare);
+        Property.tries(3).check(histories(), StateMachineModelTest::compare);
     }
 
     @Test
     @Slow
     void shouldDoWhatTheModelDoes() {
-        Property.tries(70).check(histories(), StateMachineModelTest::compare);
+        Property.tries(77).check(histories(), StateMachineModelTest::compare);
     }
 
     @Test

@@ -75,6 +75,7 @@ class ArchiveCheckTest {
 
     /** Aeron's archive counts pages from the start of its read, so its own check would miss this torn frame. */
     @Test
+    @Slow
     void shouldCutOffATornFrameBehindTheFirstRead() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         frames.make(writer, SMALL, 0);
@@ -98,6 +99,7 @@ class ArchiveCheckTest {
 
     /** The rest of a term is padded when the next frame does not fit; nothing but the padding's header is written. */
     @Test
+    @Slow
     void shouldStartAfterAKillBehindThePaddingOfATerm() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         int whole = 0;
@@ -117,6 +119,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldKeepALastFrameThatEndsInZeros() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         frames.make(writer, 10);
@@ -136,6 +139,7 @@ class ArchiveCheckTest {
      * buffer, and the archive would fail to start.
      */
     @Test
+    @Slow
     void shouldKeepALastFrameThatReachesOverTheEndOfARead() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         int whole = 0;
@@ -220,6 +224,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldNotMistakeALostSectorForATornWriteIfMoreFollowsThanAWriteHolds() throws IOException {
         final JournalWriter writer = fixture.openAtStart();
         while (frames.position() < READ + 4 * PAGE) {
@@ -233,6 +238,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldStartWhereTheCatalogHasANewRecordingAndDoesNotCountIt() throws IOException {
         record(3);
         try (AeronArchive archive = fixture.connect()) {
@@ -252,6 +258,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldNotMistakeALostSectorForATornWriteIfTheNodeHadUsedItsFrames() throws IOException {
         final List<Long> ends = record(10);
         final Path segment = segment(fixture.killAndCopy());
@@ -280,6 +287,7 @@ class ArchiveCheckTest {
     }
 
     @Test
+    @Slow
     void shouldFinishATruncationThatWasInterrupted() throws IOException {
         final long end = record(10).get(4);
         final Path segment = segment(fixture.killAndCopy());

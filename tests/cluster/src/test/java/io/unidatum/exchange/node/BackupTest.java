@@ -58,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
 class BackupTest {
     private static final long ONE = 100_000_000L;
     private static ExchangeTestCluster cluster;
@@ -81,7 +82,6 @@ class BackupTest {
 
     @Test
     @Order(1)
-    @Slow
     void shouldBackUpWithoutASnapshotWhileOrdersArrive() throws Exception {
         final AtomicBoolean isOver = new AtomicBoolean();
         final Thread load = new Thread(() -> {
@@ -103,7 +103,6 @@ class BackupTest {
 
     @Test
     @Order(2)
-    @Slow
     void shouldDetectAFaultyBackup() throws IOException {
         final Path folder = backup().take();
         final BackupRestore restore = new BackupRestore(folder);
@@ -122,7 +121,6 @@ class BackupTest {
 
     @Test
     @Order(3)
-    @Slow
     void shouldKeepTheNewestBackups() throws IOException {
         final Path newest = backup().take();
         assertThat(NodeBackup.list(directory)).hasSizeGreaterThan(1);
@@ -132,7 +130,6 @@ class BackupTest {
 
     @Test
     @Order(4)
-    @Slow
     void shouldLeaveABackupAloneThatIsStillBeingMade() {
         final AtomicReference<Throwable> second = new AtomicReference<>();
         final Path first = new NodeBackup(
@@ -154,7 +151,6 @@ class BackupTest {
 
     @Test
     @Order(5)
-    @Slow
     void shouldOutlastALeaderThatIsSilentAndThenBusyWhileAFollowerIsStopped() throws IOException {
         final MemberEndpoints leader = cluster.members().get(cluster.awaitLeader());
         final int source = (leader.memberId() + 1) % 3;
@@ -228,7 +224,6 @@ class BackupTest {
 
     @Test
     @Order(8)
-    @Slow
     void shouldFailIfNoNodeResponds() {
         cluster.stopAll();
         assertThatThrownBy(() -> backup().take())

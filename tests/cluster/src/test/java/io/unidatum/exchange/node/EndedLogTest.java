@@ -21,9 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests a follower whose leader fails before the follower's service has joined its log. */
 @Slow
+@Isolated("it shortens a timeout of every media driver that the process starts")
 class EndedLogTest {
     private static final int NOBODY = -1;
 

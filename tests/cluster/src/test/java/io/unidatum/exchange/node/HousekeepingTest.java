@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,11 +28,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * disk is full.
  */
 @Timeout(300)
+@Slow
 class HousekeepingTest {
     private static final long ONE = 100_000_000L;
     private static final long MIB = 1024 * 1024;
     private static final int SEGMENT = (int) (16 * MIB);
     private static final long LIMIT = 128 * MIB;
+
+    /** A limit that is reached sooner, and under which trimming one segment still frees enough. */
+    private static final long SMALL_LIMIT = 64 * MIB;
+
     private static final long SNAPSHOT_LOG_BYTES = 2 * MIB;
 
     @RegisterExtension
@@ -41,14 +45,13 @@ class HousekeepingTest {
 
     private ExchangeTestCluster cluster;
 
-    @BeforeEach
-    void launch() {
+    private void launch(final long diskLimit) {
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
             ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.snapshotLogBytes = SNAPSHOT_LOG_BYTES;
-            ctx.housekeeping.diskLimitBytes = LIMIT;
+            ctx.housekeeping.diskLimitBytes = diskLimit;
             ctx.housekeeping.inactiveTimeoutNs = TimeUnit.SECONDS.toNanos(3);
         });
         cluster.bootstrap(2);
@@ -63,9 +66,9 @@ class HousekeepingTest {
         cluster.close();
     }
 
-    @Slow
     @Test
     void shouldKeepTheDiskBoundedWhileConsumersAcknowledge() {
+        launch(LIMIT);
         long most = 0;
         try (JournalLoad load = new JournalLoad(cluster)) {
             while (leader().facts().journalPosition() < 9L * SEGMENT) {
@@ -100,20 +103,21 @@ class HousekeepingTest {
 
     @Test
     void shouldSuspendOrderEntryWhileAConsumerDoesNotAcknowledgeAndResumeByItself() {
+        launch(SMALL_LIMIT);
         final long resting;
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             resting = accept(gateway, order(100)).orderId();
         }
         try (JournalLoad load = new JournalLoad(cluster)) {
             // The load is limited in bytes, because its duration depends on the machine.
-            while (!isOrderEntrySuspended() && leader().facts().journalPosition() < LIMIT) {
+            while (!isOrderEntrySuspended() && leader().facts().journalPosition() < SMALL_LIMIT) {
                 load.quote();
             }
             await("order entry to be suspended", this::isOrderEntrySuspended);
             try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
                 assertThat(gateway.send(order(101)).reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
                 accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT + 1, resting));
-                assertThat(leader().housekeepingFacts().diskUsedBytes()).isGreaterThan(LIMIT * 8 / 10);
+                assertThat(leader().housekeepingFacts().diskUsedBytes()).isGreaterThan(SMALL_LIMIT * 8 / 10);
                 assertThat(leader().housekeepingFacts().journalStart()).isZero();
 
                 load.acknowledge("ledger");
@@ -127,9 +131,9 @@ class HousekeepingTest {
         cluster.awaitSameJournals();
     }
 
-    @Slow
     @Test
     void shouldReportThatAMemberCannotCatchUpAfterALongAbsence() {
+        launch(LIMIT);
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);
         try (JournalLoad load = new JournalLoad(cluster)) {

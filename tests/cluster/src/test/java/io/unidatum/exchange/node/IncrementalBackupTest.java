@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a backup shares unchanged files with the previous one, but only if it can trust them. */
 @Timeout(300)
+@Slow
 class IncrementalBackupTest {
     private static final int SEGMENT = 16 * 1024 * 1024;
     private static final String FIRST_JOURNAL_SEGMENT = "archive/0-0.rec" + BackupCipher.SUFFIX;
@@ -65,7 +66,6 @@ class IncrementalBackupTest {
         restore(second);
     }
 
-    @Slow
     @Test
     void shouldContinueFromAnotherMemberAndDropTrimmedSegments() throws IOException {
         launch(3);
@@ -108,7 +108,6 @@ class IncrementalBackupTest {
         restore(third);
     }
 
-    @Slow
     @Test
     void shouldShareNothingWithAnotherHistoryOrWithDamagedFiles() throws IOException {
         launch(1);

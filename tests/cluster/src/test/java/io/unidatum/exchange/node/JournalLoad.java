@@ -11,6 +11,8 @@ import io.unidatum.exchange.node.service.ServiceFacts;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
+import io.unidatum.exchange.testing.Deadline;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
@@ -63,7 +65,11 @@ final class JournalLoad implements AutoCloseable {
 
     /** Parks under back pressure, because the nodes need the cores to relieve it. */
     private void offer(final TestCommands.Command command) {
+        final Deadline deadline = Deadline.after(Duration.ofMinutes(2));
         while (!gateway.offer(command)) {
+            if (deadline.hasPassed()) {
+                throw new AssertionError("the cluster takes no more commands");
+            }
             gateway.poll();
             LockSupport.parkNanos(PARK_NS);
         }

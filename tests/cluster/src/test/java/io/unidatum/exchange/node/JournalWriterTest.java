@@ -10,8 +10,10 @@ import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.node.journal.JournalWriter;
 import io.unidatum.exchange.protocol.JournalLayout;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +115,7 @@ class JournalWriterTest {
     }
 
     @Test
+    @Slow
     void shouldContinueWhereAFrameFilledATermToItsLastByte() throws IOException {
         final JournalWriter first = fixture.openAtStart();
         while (frames.fitsTerm(8_000)) {
@@ -143,8 +146,8 @@ class JournalWriterTest {
 
         // The archive pings the writer periodically, and closes the session if the pings are not read.
         final long readBefore = fixture.archiveAnswersRead();
-        final long deadlineNs = System.nanoTime() + 30_000_000_000L;
-        while (fixture.archiveAnswersRead() == readBefore && System.nanoTime() < deadlineNs) {
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
+        while (fixture.archiveAnswersRead() == readBefore && !deadline.hasPassed()) {
             writer.doWork(System.nanoTime());
             Thread.yield();
         }

@@ -164,6 +164,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(5)
+    @Slow
     void shouldCopyItsJournalWhenItEndsBeforeItsSnapshot() throws IOException {
         final int follower = follower();
         trade(10);
@@ -200,6 +201,7 @@ class MemberJoiningTest {
 
     @Test
     @Order(7)
+    @Slow
     void shouldWaitWithAdviceWhileAMajorityHasNoData() {
         final int leader = cluster.awaitLeader();
         final int first = (leader + 1) % 3;

@@ -83,6 +83,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Slow
     void shouldAnswerOthersWhileAClientDoesNotListen() {
         final int leader = cluster.awaitLeader();
         final long droppedBefore = cluster.node(leader).facts().egressDropped();
@@ -131,6 +132,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Slow
     void shouldResumeTheJournalOfAMemberThatWasKilled() {
         final int follower = (cluster.awaitLeader() + 1) % cluster.size();
         trade(20);

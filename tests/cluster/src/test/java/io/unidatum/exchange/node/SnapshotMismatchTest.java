@@ -10,6 +10,7 @@ import io.unidatum.exchange.node.snapshot.SnapshotFacts;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.ComponentHealth;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,7 @@ class SnapshotMismatchTest {
     }
 
     @Test
+    @Slow
     void shouldStillReportTheHashOfItsSnapshotAfterARestart() {
         final SnapshotFacts snapshot = takeSnapshot();
 

@@ -75,6 +75,7 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
+    @Slow
     void shouldTakeARequestedSnapshotAfterTheCurrentOne() {
         launch(1);
         cluster.beginHeldSnapshot(0);
@@ -113,20 +114,10 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    void shouldBeIgnoredByTrimmingBackupsAndTheStandby(@TempDir final Path backups) throws IOException {
-        launch(1);
-        cluster.takeSnapshot();
-        cluster.takeSnapshot();
-        final long complete = cluster.newestSnapshot(0);
-        cluster.beginHeldSnapshot(0);
-        trade();
+    @Slow
+    void shouldBeIgnoredByTrimmingAndBackups(@TempDir final Path backups) {
+        final long complete = trimDuringTheThirdSnapshot();
 
-        try (RecordingCopy archive = archive()) {
-            final Trimmer trimmer = new Trimmer(archive.local());
-            trimmer.list();
-            trimmer.trim(SnapshotList.read(cluster.context(0).clusterDir()), 0);
-            assertThat(snapshots(archive)).hasSize(3);
-        }
         final Path backup = new NodeBackup(
                         cluster.members(),
                         backups,
@@ -135,6 +126,11 @@ class UnfinishedSnapshotTest {
                         () -> false)
                 .take();
         assertThat(BackupManifest.read(backup).snapshotLogPosition()).isEqualTo(complete);
+    }
+
+    @Test
+    void shouldBeIgnoredByTrimmingAndTheStandby() throws IOException {
+        final long complete = trimDuringTheThirdSnapshot();
 
         final StandbyOptions options = new StandbyOptions();
         options.firstSite = cluster.members();
@@ -191,6 +187,24 @@ class UnfinishedSnapshotTest {
         assertThat(members().mapToLong(this::count))
                 .as("snapshots taken again in the replay")
                 .containsOnly(0L);
+    }
+
+    /** Leaves the third snapshot unfinished, and returns the position of the second. */
+    private long trimDuringTheThirdSnapshot() {
+        launch(1);
+        cluster.takeSnapshot();
+        cluster.takeSnapshot();
+        final long complete = cluster.newestSnapshot(0);
+        cluster.beginHeldSnapshot(0);
+        trade();
+
+        try (RecordingCopy archive = archive()) {
+            final Trimmer trimmer = new Trimmer(archive.local());
+            trimmer.list();
+            trimmer.trim(SnapshotList.read(cluster.context(0).clusterDir()), 0);
+            assertThat(snapshots(archive)).hasSize(3);
+        }
+        return complete;
     }
 
     private void launch(final int size) {

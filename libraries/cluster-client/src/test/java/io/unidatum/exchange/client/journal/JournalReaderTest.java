@@ -128,6 +128,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldResumeAtTheEndAndFollow() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
@@ -141,6 +142,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForAJournalThatDoesNotExistYet() throws IOException {
         final TestMember member = member(0);
         final CollectedEvents events = new CollectedEvents(0);
@@ -153,6 +155,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldFindASequenceByTheStartsOfTerms() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
@@ -175,6 +178,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldContinueAtAnotherMemberWhenItsMemberDies() throws IOException {
         final TestMember first = member(0);
         final TestMember second = member(1);
@@ -238,6 +242,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldWaitForAMemberThatIsBehindAndContinueThere() throws IOException {
         final TestMember second = member(1);
         second.startJournal(0);
@@ -277,6 +282,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldStopWhereNoFrameBegins() throws IOException {
         final TestMember member = member(0);
         member.startJournal(0);
@@ -289,6 +295,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldReportThatEveryRecordingBeginsLater() throws IOException {
         final JournalPoint later = new JournalPoint(5_000, JournalLayout.TERM_LENGTH, 77);
         final TestMember first = member(0);
@@ -311,6 +318,7 @@ class JournalReaderTest {
     }
 
     @Test
+    @Slow
     void shouldReadFromTheMemberWhoseRecordingGoesBackFarEnough() throws IOException {
         final TestMember second = member(1);
         second.startJournal(0);

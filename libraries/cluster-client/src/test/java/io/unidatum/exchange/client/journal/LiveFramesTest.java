@@ -95,6 +95,7 @@ class LiveFramesTest {
     }
 
     @Test
+    @Slow
     void shouldStopAtALiveFrameOfAnotherHistory() {
         final JournalPoint read = frames.point();
         final TestFrames other = new TestFrames(new JournalPoint(read.sequence(), read.position(), ~read.chainHash()));

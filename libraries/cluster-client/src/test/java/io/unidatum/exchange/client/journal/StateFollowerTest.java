@@ -12,6 +12,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestNames;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ class StateFollowerTest {
     }
 
     @Test
+    @Slow
     void shouldReloadAfterADivergenceIfThePolicyAllowsItAndReportAFailedHandler() {
         recordSnapshot(OTHER_HISTORY);
         followUntilAFault(FaultPolicy.ALWAYS_RELOAD);
@@ -105,6 +107,7 @@ class StateFollowerTest {
     }
 
     @Test
+    @Slow
     void shouldReloadWhenTheJournalIsTrimmedAndAnotherMemberIsAbsent() {
         final List<MemberEndpoints> members =
                 List.of(endpoints.get(0), new MemberEndpoints(1, TestNames.PEER, FreePorts.basePort(1)));

@@ -66,6 +66,7 @@ class StateImageTest {
     }
 
     @Test
+    @Slow
     void shouldSkipADamagedSnapshot() throws IOException {
         final TestMember member = member(0);
         record(member, OLD, "OLD");

@@ -16,8 +16,10 @@ import io.unidatum.exchange.fixtures.cluster.TestFolders;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.protocol.LiveFrameLayout;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.testing.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
@@ -147,9 +149,9 @@ final class TestMember implements AutoCloseable {
     }
 
     void offer(final ExclusivePublication publication, final DirectBuffer buffer, final int offset, final int length) {
-        final long deadlineNs = System.nanoTime() + 30_000_000_000L;
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
         while (publication.offer(buffer, offset, length) <= 0) {
-            if (System.nanoTime() > deadlineNs) {
+            if (deadline.hasPassed()) {
                 throw new AssertionError("cannot write to " + publication.channel());
             }
             Thread.yield();
@@ -181,7 +183,11 @@ final class TestMember implements AutoCloseable {
         client.startRecording(
                 ChannelUri.addSessionId("aeron:ipc", publication.sessionId()), streamId, SourceLocation.LOCAL, true);
         final CountersReader counters = aeron.countersReader();
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
         do {
+            if (deadline.hasPassed()) {
+                throw new AssertionError("the archive does not record " + channel);
+            }
             recordedCounterId =
                     RecordingPos.findCounterIdBySession(counters, publication.sessionId(), client.archiveId());
             Thread.yield();
@@ -190,9 +196,9 @@ final class TestMember implements AutoCloseable {
     }
 
     private void awaitRecorded(final ExclusivePublication publication) {
-        final long deadlineNs = System.nanoTime() + 30_000_000_000L;
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
         while (aeron.countersReader().getCounterValue(recordedCounterId) < publication.position()) {
-            if (System.nanoTime() > deadlineNs) {
+            if (deadline.hasPassed()) {
                 throw new AssertionError("not recorded up to " + publication.position());
             }
             Thread.yield();

@@ -12,8 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Tests the view with random commands of every kind, in both encoding versions. */
 class ViewOfEverythingTest {
     @Test
+    void shouldMatchTheStateMachineInAShortRun() {
+        Property.tries(2).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
+    }
+
+    @Test
+    @Slow
     void shouldMatchTheStateMachine() {
-        Property.tries(25).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
+        Property.tries(23).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
     }
 
     @Test

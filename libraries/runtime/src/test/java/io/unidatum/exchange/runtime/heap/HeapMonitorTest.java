@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,10 +45,21 @@ class HeapMonitorTest {
         assertThat(health("UP")).containsEntry("status", "UP");
     }
 
-    @ParameterizedTest
-    @CsvSource({"Serial, 88", "G1, 117", "Z, 116"})
+    @Test
     @Timeout(120)
-    void shouldNoticeAFullHeapWithEachCollector(final String collector, final String liveMb) throws Exception {
+    void shouldNoticeAFullHeap() throws Exception {
+        assertFullHeapIsNoticed("G1", "117");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Serial, 88", "Z, 116"})
+    @Timeout(120)
+    @Slow
+    void shouldNoticeAFullHeapWithTheOtherCollectors(final String collector, final String liveMb) throws Exception {
+        assertFullHeapIsNoticed(collector, liveMb);
+    }
+
+    private static void assertFullHeapIsNoticed(final String collector, final String liveMb) throws Exception {
         final Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xms128m",

@@ -104,6 +104,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldNotBeRevivedByReinstalledGrantors() throws Exception {
         enrolled().close();
         revoke(ALL);
@@ -128,6 +129,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldRememberARevocationThatAllGrantorsHaveForgotten() throws Exception {
         final SiteLease lease = enrolled();
         revoke(1);
@@ -167,6 +169,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldRunInALaterEpochAfterTakingOverAgain() throws Exception {
         final SiteLease first = enrolled();
         revoke(ALL);
@@ -221,6 +224,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAWitnessEnrolledThroughAnUpgradeAndBack() throws Exception {
         silence(STANDBYS);
         startOlder(WITNESS);
@@ -266,6 +270,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldBeGrantedAndRevokedByOlderStandbys() throws Exception {
         startOlder(STANDBYS);
         final SiteLease lease = enrolled();

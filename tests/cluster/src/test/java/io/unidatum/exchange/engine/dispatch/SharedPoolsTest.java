@@ -19,6 +19,7 @@ import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,7 @@ class SharedPoolsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {EncodingVersions.GROUPS, EncodingVersions.DEADLINES})
+    @Slow
     void shouldEvictAsTheModelDoesWhenThePoolIsFull(final int version) {
         enable(version);
         final int firms = 450;
@@ -125,6 +127,7 @@ class SharedPoolsTest {
     }
 
     @Test
+    @Slow
     void shouldRememberManyRequestsOfOthersWhileOneFirmFloodsTheStoreWithCancels() {
         enable(EncodingVersions.LAST);
         accept(exchange.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.REQUESTS, 1_280))));

@@ -15,6 +15,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +115,18 @@ class CallAuctionTest {
 
     /** Each random number encodes a price and a side: the upper half of the range gives bids. */
     @Test
+    void shouldFindThePriceThatASearchFindsInAShortRun() {
+        compareWithSearch(Property.tries(40));
+    }
+
+    @Test
+    @Slow
     void shouldFindThePriceThatASearchOfAllPricesFinds() {
-        Property.tries(300).check(inputs -> {
+        compareWithSearch(Property.tries(260));
+    }
+
+    private void compareWithSearch(final Property property) {
+        property.check(inputs -> {
             final List<Integer> prices = inputs.draw("prices", integers(0, 99).list(0, 20));
             final List<Integer> quantities =
                     inputs.draw("quantities", integers(1, 9).list(20, 20));

@@ -30,6 +30,7 @@ import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -173,6 +174,7 @@ class PurgeTest {
     }
 
     @Test
+    @Slow
     void shouldNotMakeASmallMarketWaitForTheEndOfALargeOne() {
         openWith(limit(SELL, "1", "100").in(TimeInForce.DAY));
         place(ORDERS, limit(SELL, "1", "100").in(TimeInForce.DAY));
@@ -220,6 +222,7 @@ class PurgeTest {
     }
 
     @Test
+    @Slow
     void shouldContinueFromASnapshotAndAfterAnElection() {
         openWith(limit(SELL, "1", "100").until(market.at(10)));
         place(ORDERS, limit(BUY, "1", "90"));

@@ -14,9 +14,11 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Pins the size from which a market refuses orders in encoding version 11. Logs replay only with this size. */
+@Slow
 class PurgeThresholdTest {
     private static final int THRESHOLD = 20_000;
 

@@ -9,6 +9,7 @@ import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.testing.Slow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,6 +71,7 @@ class OrderRecordsTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAllRecordsWhileItGrowsAndReuseThoseThatWereFreed() {
         final List<Integer> all = new ArrayList<>();
         for (int id = 1; id <= MANY; id++) {

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs each {@link SickMachineCase}. After a failure, the nodes' log is kept in the temporary folder. */
+@Slow
 class SickMachineTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     @ParameterizedTest
     @CsvSource({"SLOW_FIRST_FOLLOWER, 160", "SLOW_LAST_FOLLOWER, 160", "SLOW_LAST_FOLLOWER, 1200"})
-    @Slow
     void shouldReplaceADeadLeaderWithTheVoteOfASlowFollower(final SickMachineCase scripted, final long flushMs)
             throws Exception {
         assertThat(run(scripted, 3, flushMs)).doesNotContainKey("violation");
@@ -26,14 +26,12 @@ class SickMachineTest {
 
     @ParameterizedTest
     @CsvSource({"3, 100", "3, 400", "5, 100"})
-    @Slow
     void shouldReplaceADeadLeaderWhenAllDisksAreSlow(final int members, final long flushMs) throws Exception {
         assertThat(run(SickMachineCase.SLOW_ELECTION, members, flushMs)).doesNotContainKey("violation");
     }
 
     @ParameterizedTest
     @CsvSource({"3, 160", "5, 160"})
-    @Slow
     void shouldHandOverFromASlowDisk(final int members, final long flushMs) throws Exception {
         assertThat(run(SickMachineCase.SLOW_LEADER, members, flushMs)).doesNotContainKey("violation");
     }
@@ -45,13 +43,11 @@ class SickMachineTest {
 
     @ParameterizedTest
     @CsvSource({"ALL_SLOW", "SLOW_LEADER_OF_TWO"})
-    @Slow
     void shouldKeepASlowLeaderIfNoMajorityIsFaster(final SickMachineCase scripted) throws Exception {
         assertThat(run(scripted, 3, 160)).doesNotContainKey("violation");
     }
 
     @Test
-    @Slow
     void shouldReplayAnEntryThatTakesLongerThanAServiceMayTakeToJoin() throws Exception {
         assertThat(run(SickMachineCase.SLOW_REPLAY, 3, 35_000)).doesNotContainKey("violation");
     }

@@ -17,6 +17,7 @@ import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class BoundedWorkTest {
         "12, 101, 41, 41",
         "12, 101, 41.01, 0"
     })
+    @Slow
     void shouldKillAFillOrKillOrderThatNeedsManyTradesOnlyIfItCouldMeetItsOwnFirm(
             final int version, final String ownPrice, final String quantity, final String filled) {
         enable(version);

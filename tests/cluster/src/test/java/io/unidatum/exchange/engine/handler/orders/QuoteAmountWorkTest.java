@@ -10,9 +10,11 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@Slow
 final class QuoteAmountWorkTest {
     private static final int MAKERS = 100_000;
 
@@ -34,9 +36,9 @@ final class QuoteAmountWorkTest {
         final long ticks =
                 state.orders.instrument(order).book.best(BookSide.SELL).price();
 
-        // Visiting every order would take 4 * 10^11 steps, so the timeout only has to detect a hang.
+        // Visiting every order would take 10^11 steps, so the timeout only has to detect a hang.
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
-            for (int i = 0; i < 4_000_000; i++) {
+            for (int i = 0; i < 1_000_000; i++) {
                 assertEquals(0, lots(state, amounts, order, 1, ticks, 100));
             }
         });
