@@ -1,25 +1,26 @@
-# Reads Surefire's text reports. For each failed test, it prints the stack trace and the command that repeats the test. The
-# variable 'seed' is appended to that command.
+# Reads the output of Maven's lanes. For each failed test, it prints the stack trace and the command that repeats the test.
+# The variable 'seed' is appended to that command.
 
 BEGIN { MAX_FAILURES = 20; MAX_LINES = 60 }
 
-function finish() {
-    if (lines > MAX_LINES) print "\t... the rest is in the module's target/surefire-reports"
-    if (selector != "") print "To repeat: make -f Makefile.exchange test-class CLASS=" selector seed
+function repeat(test) { print "To repeat: make -f Makefile.exchange test-class CLASS=" test seed }
+
+function end_trace() {
+    if (lines > MAX_LINES) print "\t... the rest is in " FILENAME
+    if (selector != "") repeat(selector)
     selector = ""
-    printing = lines = 0
+    in_trace = lines = 0
 }
 
-/^-+$/ || /^Test set: / || /^Tests run: .* Time elapsed: / { finish(); next }
+/^\[(INFO|WARNING|ERROR)\] / { end_trace() }
 
-# io.example.OuterTest$Nested.method(String)[2] -- Time elapsed: 0.1 s <<< FAILURE!
-/ -- Time elapsed: .* <<< (FAILURE|ERROR)!$/ {
-    finish()
+# [ERROR] io.example.OuterTest$Nested.method(String)[2] -- Time elapsed: 0.1 s <<< FAILURE!
+/^\[ERROR\] .* -- Time elapsed: .* <<< (FAILURE|ERROR)!$/ {
     if (++failures > MAX_FAILURES) next
-    name = $0
+    name = substr($0, 9)
     sub(/ -- Time elapsed: .*/, "", name)
-    print "---- FAILED: " name
-    printing = 1
+    print "---- FAILED: " (name ~ /^JUnit Jupiter/ ? "a part that several classes share; to repeat, run the whole tier" : name)
+    in_trace = 1
     # The outer class selects its nested classes too, and make would expand a dollar sign.
     if (match(name, /^[a-z0-9_.]+\.[A-Z][A-Za-z0-9_]*/)) {
         selector = substr(name, 1, RLENGTH)
@@ -29,12 +30,26 @@ function finish() {
     next
 }
 
-# The frames of the test framework say nothing about the failure.
-/^[ \t]+at (org\.junit\.|org\.apache\.maven\.|java\.base\/(jdk\.internal\.reflect|java\.lang\.reflect|java\.util\.stream)\.)/ { next }
+# The frames of the test framework, and of the collections and reflection that it uses, say nothing about the failure.
+/^\tat (org\.junit|org\.apache\.maven|java\.base\/(java\.util|.*\.reflect))\./ { next }
 
-printing && NF && ++lines <= MAX_LINES { print substr($0, 1, 400) }
+in_trace && NF && ++lines <= MAX_LINES { print substr($0, 1, 400) }
+
+/^\[ERROR\] Process Exit Code: / { exit_code = $NF }
+
+previous == "[ERROR] Crashed tests:" && !crashed[$2]++ {
+    print "---- FAILED: the test process ended with exit code " exit_code " during " $2
+    sub(/\$.*/, "", $2)
+    repeat($2)
+}
+{ previous = $0 }
+
+# Maven reports failed tests and a dead test process once more in this way, the latter without a reason.
+/^\[ERROR\] Failed to execute goal / && !/There are test failures|on project [^ ]*: *$/ {
+    print "---- Maven has FAILED (its output is in " FILENAME ")\n" substr($0, 1, 600)
+}
 
 END {
-    finish()
-    if (failures > MAX_FAILURES) print "---- " failures - MAX_FAILURES " more tests FAILED: see the modules' target/surefire-reports"
+    end_trace()
+    if (failures > MAX_FAILURES) print "---- " failures - MAX_FAILURES " more tests FAILED"
 }
