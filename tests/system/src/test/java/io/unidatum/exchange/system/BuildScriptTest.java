@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.testing.Repository;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +104,7 @@ class BuildScriptTest {
     }
 
     @Test
+    @Slow
     void shouldBuildAgainOnlyIfASourceOrAJarHasChanged() throws Exception {
         final Path removed = write("web/old.js", "");
         final Path changed = write("web/page.js", "");
@@ -121,6 +123,7 @@ class BuildScriptTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveNothingStaleForACompleteBuild() throws Exception {
         final Path sbom = write("apps/launcher/target/exchange/sbom.json", "{}");
         final Path staleCache = Files.setLastModifiedTime(write(LIB + "classes-17.jsa", ""), FileTime.fromMillis(0));
@@ -135,6 +138,7 @@ class BuildScriptTest {
     }
 
     @Test
+    @Slow
     void shouldBuildForTheTestsAgainOnlyAfterAChangeOrACleanedModule() throws Exception {
         final Path source = write("gateway/src/Gateway.java", "");
         final Path classes = Files.createDirectories(root.resolve("gateway/target/test-classes"));
@@ -148,6 +152,7 @@ class BuildScriptTest {
     }
 
     @Test
+    @Slow
     void shouldBuildWhatAModuleDependsOnOnlyIfAnotherModuleHasChanged() throws Exception {
         final Path own = write("gateway/src/Gateway.java", "");
         final Path other = write("gateway-client/src/Client.java", "");

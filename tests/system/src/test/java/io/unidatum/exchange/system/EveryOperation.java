@@ -1,10 +1,10 @@
 package io.unidatum.exchange.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
@@ -125,10 +125,7 @@ final class EveryOperation {
                 .path("withdrawal_id")
                 .asText();
         // The withdrawal goes to the account's own address, so it also appears as a deposit.
-        Await.until(
-                "the deposit",
-                SOON,
-                () -> exchange.trader(ACCOUNT)
+        await("the deposit").atMost(SOON).until(() -> exchange.trader(ACCOUNT)
                                 .get("/api/v1/account/deposits")
                                 .body()
                                 .path("deposits")
@@ -138,10 +135,7 @@ final class EveryOperation {
         ask("GET", withdrawals, "", null);
         ask("GET", withdrawals + "/{id}", "", null, id);
         ask(1001, "GET", "/api/v1/settlement/trades/{trade_id}", "", null, tradeId);
-        Await.until(
-                "a statement",
-                SOON,
-                () -> exchange.trader(ACCOUNT).get("/api/v1/proof").status() == 200);
+        await("a statement").atMost(SOON).until(() -> exchange.trader(ACCOUNT).get("/api/v1/proof").status() == 200);
         ask("GET", "/api/v1/proof", "", null);
         ask("GET", "/api/v1/proof", "?number=1", null);
         ask("GET", "/api/v1/account/proof", "", null);

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
@@ -36,7 +37,7 @@ class HealthTest {
 
     @Test
     void shouldNameAKilledProcessAndRecoverAfterItsReturn() {
-        Await.until("healthy", TIMEOUT, this::isHealthy);
+        await("healthy").atMost(TIMEOUT).until(this::isHealthy);
 
         final String follower = exchange.cluster().followers(TIMEOUT).get(0);
         killAndWatch(Map.of("redis", "redis", "postgres", "postgres", follower, "cluster"));
@@ -53,11 +54,11 @@ class HealthTest {
         exchange.processes().freeze(marketData, true);
         try {
             majority.begin();
-            Await.until("health says that orders are not accepted", TIMEOUT, () -> !exchange.health()
+            await("health says that orders are not accepted").atMost(TIMEOUT).until(() -> !exchange.health()
                     .path("accepting_orders")
                     .asBoolean(true));
             // At first, orders wait for a new leader and fail with 504 (in doubt). Later ones fail with 503.
-            Await.until("orders are refused with 503", TIMEOUT, () -> {
+            await("orders are refused with 503").atMost(TIMEOUT).until(() -> {
                 final RestResponse answer = order();
                 assertThat(answer.status()).as(answer.toString()).isIn(503, 504);
                 return answer.status() == 503 && answer.errorCode().equals("NO_LEADER");
@@ -71,7 +72,7 @@ class HealthTest {
             exchange.processes().freeze(marketData, false);
             majority.heal();
         }
-        Await.until("healthy again", TIMEOUT, this::isHealthy);
+        await("healthy again").atMost(TIMEOUT).until(this::isHealthy);
         assertThat(order().status()).isEqualTo(201);
     }
 
@@ -85,7 +86,7 @@ class HealthTest {
         final Kill kill = new Kill(exchange, "watched", List.copyOf(processes));
         kill.begin();
         try {
-            Await.until("/health names " + componentByProcess.values(), TIMEOUT, () -> {
+            await("/health names " + componentByProcess.values()).atMost(TIMEOUT).until(() -> {
                 final JsonNode health = exchange.health();
                 return !"healthy".equals(health.path("status").asText("healthy"))
                         && componentByProcess.values().stream()
@@ -97,8 +98,8 @@ class HealthTest {
         } finally {
             kill.heal();
         }
-        processes.forEach(process -> Await.until(process + " answers", TIMEOUT, () -> answers(process)));
-        Await.until("/health clears after the return of " + processes, TIMEOUT, this::isHealthy);
+        processes.forEach(process -> await(process + " answers").atMost(TIMEOUT).until(() -> answers(process)));
+        await("/health clears after the return of " + processes).atMost(TIMEOUT).until(this::isHealthy);
     }
 
     private boolean answers(final String process) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
-import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
@@ -212,7 +212,7 @@ class ProofOfReservesTest {
         program(0, key, "" + ACCOUNT, "BTC=10000");
         assertThat(exchange.trader(ACCOUNT).get(PUBLIC + "?number=999999999").errorCode())
                 .isEqualTo("UNKNOWN_STATEMENT");
-        Await.until("the exchange is healthy", SOON, exchange::isHealthy);
+        Awaitility.await("the exchange is healthy").atMost(SOON).until(exchange::isHealthy);
     }
 
     private static List<Forgery> forgeries() {
@@ -259,7 +259,7 @@ class ProofOfReservesTest {
 
     private static JsonNode await(final String path, final Predicate<JsonNode> condition) {
         final AtomicReference<RestResponse> answer = new AtomicReference<>();
-        Await.until(path, SOON, () -> {
+        Awaitility.await(path).atMost(SOON).until(() -> {
             answer.set(exchange.trader(ACCOUNT).get(path));
             return answer.get().status() == 200 && condition.test(answer.get().body());
         });

@@ -11,7 +11,6 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.ChainJudge;
@@ -63,7 +62,7 @@ class WholeSystemTest {
             send(feed, "{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"DEC/ETH\",\"depth\":20}");
             send(feed, "{\"type\":\"subscribe\",\"channel\":\"trades\",\"symbol\":\"DEC/ETH\"}");
             for (final String channel : List.of("orderbook", "trades")) {
-                Await.until("subscribed to " + channel, SOON, () -> messages.stream()
+                await("subscribed to " + channel).atMost(SOON).until(() -> messages.stream()
                         .filter(m -> m.path("type").asText().equals("subscribed"))
                         .anyMatch(m -> m.path("channel").asText().equals(channel)));
             }
@@ -90,10 +89,10 @@ class WholeSystemTest {
             assertThat(resting.text("status")).isEqualTo("partially_filled");
             assertThat(resting.text("remaining_quantity")).isEqualTo("6");
 
-            Await.until("the trade on the WebSocket", SOON, () -> messages.stream()
+            await("the trade on the WebSocket").atMost(SOON).until(() -> messages.stream()
                     .anyMatch(m -> m.toString().contains("\"" + tradeId + "\"")));
             final String expectedBook = "bids [] asks [[\"100\",\"6\"]]";
-            Await.until("the book on the WebSocket", SOON, () -> expectedBook.equals(followed.toString()));
+            await("the book on the WebSocket").atMost(SOON).until(() -> expectedBook.equals(followed.toString()));
             assertThat(FollowedBook.describe(
                             seller.get("/api/v1/market/DEC-ETH/orderbook").body()))
                     .isEqualTo(expectedBook);
@@ -117,7 +116,7 @@ class WholeSystemTest {
                     .build();
             try (RedisClient client = RedisClient.create(redis);
                     StatefulRedisConnection<String, String> connection = client.connect()) {
-                Await.until("the last price in Redis", SOON, () -> {
+                await("the last price in Redis").atMost(SOON).until(() -> {
                     final String ticker = String.valueOf(connection.sync().get("md:ticker:DEC/ETH"));
                     return ticker.contains("\"100\"");
                 });
@@ -132,7 +131,7 @@ class WholeSystemTest {
     }
 
     private void awaitSettled(final long sequence) {
-        Await.until("custody equals the ledger", Duration.ofSeconds(90), () -> {
+        await("custody equals the ledger").atMost(Duration.ofSeconds(90)).until(() -> {
             final JsonNode decoin = exchange.health().at("/components/decoin");
             return decoin.path("custody_difference").asText("?").equals("0")
                     && decoin.path("pending_transfers").asInt(-1) == 0
@@ -148,7 +147,7 @@ class WholeSystemTest {
         final long sequence = new LedgerQueries(exchange).sequence();
         final ChainLoad load = new ChainLoad(exchange, node, 2);
         load.call();
-        Await.until("the chain has the deposits", SOON, () -> load.onChain().size() == 2);
+        await("the chain has the deposits").atMost(SOON).until(() -> load.onChain().size() == 2);
         final Verdict verdict = new Verdict();
         new ChainJudge(exchange, node, SOON).judge(load, sequence, verdict);
         assertThat(verdict.violations()).isEmpty();

@@ -7,6 +7,7 @@ import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.run.ExplicitSettings;
 import io.unidatum.exchange.runtime.settings.Secret;
+import io.unidatum.exchange.testing.Slow;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -68,6 +69,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldTreatAnEmptyValueAsUnset() {
         final SettingSource source = SettingSource.load(Map.of("REST_PORT", " "));
 
@@ -100,6 +102,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldRejectValuesThatAreOutOfRangeForEveryNumber() {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
@@ -128,6 +131,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldNeverShowASecret() {
         final Map<String, String> environment = new HashMap<>();
         environment.put("POSTGRES_PASSWORD", "geheim-1");
@@ -146,6 +150,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldTakeASecretAsItIsWithDollarsAndBraces() {
         final String secret = "a$b${HOME}$$c%d\\e";
         final SettingSource source = SettingSource.load(Map.of("POSTGRES_PASSWORD", secret));
@@ -168,6 +173,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldWarnOfUnknownNamesInEveryCommand() throws Exception {
         final Path file = Files.writeString(folder.resolve("settings"), "REST_PROT=8000\nCLUSTER_MEMBER_ID=7\n");
 
@@ -257,6 +263,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldNeverShowTheCredentialsInAnAddressOrAMisspeltOption() {
         final Map<String, String> environment = Map.of(
                 "CHECK_URL",
@@ -303,6 +310,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldLinkEachCommonSettingToTheSectionThatDescribesIt() {
         final String page = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())))
                 .markdown();
