@@ -19,6 +19,7 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.vault.TestVault;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +48,7 @@ abstract class NetworkHarness {
     static final int BTC = 5;
 
     private static final Ed25519Key ADAPTER_KEY = Ed25519Key.generate();
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /** The migrations of custody's tables since version 0.3.0. */
     private static final List<String> MIGRATIONS = List.of(
@@ -230,9 +232,9 @@ abstract class NetworkHarness {
     }
 
     final void runUntil(final Callable<?> value, final Object expected) throws Exception {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        final Deadline deadline = Deadline.after(DEADLINE);
         while (!expected.equals(value.call())) {
-            if (System.nanoTime() - deadlineNs > 0) {
+            if (deadline.hasPassed()) {
                 assertThat((Object) value.call())
                         .as("%s", watch.health().toMap())
                         .isEqualTo(expected);

@@ -12,6 +12,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Rebinding;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +42,7 @@ public abstract class ChainHarness implements AutoCloseable {
 
     private static final TransferSigner OUTSIDE = new LocalTransferSigner(MasterSeed.of(new byte[17]));
     private static final KeyPath OUTSIDE_PATH = new KeyPath(KeyPath.Branch.CUSTODY, 0);
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long TIME = 1_700_000_000L;
     private static final int POOL_SIZE = 6;
 
@@ -179,12 +180,12 @@ public abstract class ChainHarness implements AutoCloseable {
 
     /** Steps the agent until the condition holds. {@code what} describes the condition in a timeout message. */
     public final void runUntil(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        final Deadline deadline = Deadline.after(DEADLINE);
         while (!condition.getAsBoolean()) {
             if (agent().doWork() == 0) {
                 LockSupport.parkNanos(1_000_000);
             }
-            if (System.nanoTime() - deadlineNs > 0) {
+            if (deadline.hasPassed()) {
                 throw new AssertionError("not within 30 s: " + what + "; " + describe());
             }
         }

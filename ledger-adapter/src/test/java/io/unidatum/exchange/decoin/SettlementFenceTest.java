@@ -8,10 +8,12 @@ import io.unidatum.exchange.decoin.gate.HeldPost;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Rebinding;
 import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -201,12 +203,12 @@ class SettlementFenceTest {
     }
 
     private static void stepUntil(final SettlementAgent agent, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
         while (!condition.getAsBoolean()) {
             if (agent.doWork() == 0) {
                 LockSupport.parkNanos(200_000);
             }
-            if (System.nanoTime() - startNs > 30_000_000_000L) {
+            if (deadline.hasPassed()) {
                 throw new AssertionError("not within 30 s: " + agent.health().toMap());
             }
         }

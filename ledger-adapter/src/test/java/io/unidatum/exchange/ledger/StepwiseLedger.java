@@ -1,8 +1,10 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.testing.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
@@ -11,7 +13,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** Steps the follower and the writer on the test's thread, so that the test can stop them at an exact point. */
 final class StepwiseLedger implements AutoCloseable {
-    private static final long DEADLINE_NS = 30_000_000_000L;
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     final JournalFollower follower;
     final LedgerWriter writer;
@@ -80,12 +82,12 @@ final class StepwiseLedger implements AutoCloseable {
 
     /** Steps until the condition holds. */
     void stepUntil(final BooleanSupplier condition) {
-        final long deadline = System.nanoTime() + DEADLINE_NS;
+        final Deadline deadline = Deadline.after(DEADLINE);
         while (!condition.getAsBoolean()) {
             if (follower.doWork() + writer.doWork() == 0) {
                 LockSupport.parkNanos(100_000);
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasPassed()) {
                 throw new AssertionError(
                         "not reached: committed " + committed() + ", fault " + fault() + ", writer " + writer.state());
             }

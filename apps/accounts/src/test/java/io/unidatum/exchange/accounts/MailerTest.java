@@ -23,18 +23,22 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
 import org.subethamail.smtp.helper.SimpleMessageListener;
 import org.subethamail.smtp.server.SMTPServer;
 
 /** Tests delivery to a local mail server that requires STARTTLS and authentication, as providers do. */
+@Isolated("it replaces the trust store of the whole process")
 class MailerTest {
     private static final String PASSWORD = "changeit";
     private static final String USER = "exchange@example.com";
@@ -43,6 +47,7 @@ class MailerTest {
     static Path folder;
 
     private static SSLContext tls;
+    private static SSLContext originalDefault;
 
     private final List<String> received = new CopyOnWriteArrayList<>();
     private SMTPServer server;
@@ -54,6 +59,10 @@ class MailerTest {
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
                         "-J-XX:TieredStopAtLevel=1",
+                        // The password protects nothing, and stretching it would take most of the time.
+                        "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.macIterationCount=1",
                         "-genkeypair",
                         "-keystore",
                         file.toString(),
@@ -70,9 +79,6 @@ class MailerTest {
                 .inheritIO()
                 .start();
         assertThat(keytool.waitFor()).isZero();
-        // Set the trust store as the operator of a private mail server would. It is read at the first connection only.
-        System.setProperty("javax.net.ssl.trustStore", file.toString());
-        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
         final KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(file)) {
             store.load(in, PASSWORD.toCharArray());
@@ -81,6 +87,19 @@ class MailerTest {
         keys.init(store, PASSWORD.toCharArray());
         tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), null, null);
+
+        // An operator sets javax.net.ssl.trustStore instead, but the JVM reads that property only once.
+        final TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        final SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, trust.getTrustManagers(), null);
+        originalDefault = SSLContext.getDefault();
+        SSLContext.setDefault(trusting);
+    }
+
+    @AfterAll
+    static void restoreTrustStore() {
+        SSLContext.setDefault(originalDefault);
     }
 
     @AfterEach

@@ -108,6 +108,8 @@ class DecoinGateTest {
         for (final GateStep deadly : GateStep.values()) {
             crashPoints = step -> {
                 if (step == deadly) {
+                    // ThreadErrors.expect does not reach this thread, because HttpServer passes on no thread locals.
+                    Thread.currentThread().setUncaughtExceptionHandler((thread, death) -> {});
                     throw new SuddenDeath();
                 }
             };

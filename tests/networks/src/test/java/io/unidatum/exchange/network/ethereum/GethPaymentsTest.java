@@ -3,9 +3,8 @@ package io.unidatum.exchange.network.ethereum;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,10 +21,7 @@ class GethPaymentsTest extends PaymentsTest {
 
     @Override
     EthereumDevnet launch() throws IOException {
-        final int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        final int port = FreePorts.basePort(1);
         process = new ProcessBuilder(
                         System.getenv("GETH"),
                         "--dev",
