@@ -91,6 +91,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldNotCreditADepositAgainThatTheClusterHasForgotten() throws Exception {
         final String deposit = "{\"id\":\"SEPA 1\",\"account\":\"1001\",\"asset\":\"CHF\",\"amount\":\"7\"}";
         // The database lacks the deposit, as after a restore.
@@ -134,6 +135,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldNotConvertCoinsWithAScaleThatHasJustChanged() throws Exception {
         exchange.lagging(true);
         exchange.changeScale(3, 1_000);
@@ -157,6 +159,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldCreditATransactionOnceHoweverItsIdIsSpelled() throws Exception {
         final String own = "ab".repeat(32);
         final String first = deposit("0x" + own, "amount", "5");
@@ -173,6 +176,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldCreditTwoSpellingsOnceThoughTheLedgerLacksTheFirst() throws Exception {
         final String digits = "ab".repeat(32);
         committed.onCommitted(exchange.sequence());
@@ -189,6 +193,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldRecogniseATransactionThatAnEarlierReleaseCreditedUnderItsSpelling() throws Exception {
         final String typed = "0x" + "aB".repeat(32);
         final byte[] released = Sha256.of(("custodian\0" + typed).getBytes(StandardCharsets.UTF_8));
@@ -248,6 +253,7 @@ class CustodianApiTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveAHeldWithdrawalToTwoOperators() throws Exception {
         final long doubtful = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE01");
         exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE02");

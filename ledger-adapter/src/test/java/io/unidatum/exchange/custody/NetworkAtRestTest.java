@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.vault.TestVault;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The fence locks the term's row, so each fenced transaction changes its xmax and flushes PostgreSQL's log. */
+@Slow
 class NetworkAtRestTest extends EthereumHarness {
     @Override
     String usual() {

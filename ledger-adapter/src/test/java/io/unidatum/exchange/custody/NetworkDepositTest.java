@@ -114,6 +114,7 @@ class NetworkDepositTest extends EthereumHarness {
     }
 
     @Test
+    @Slow
     void shouldFollowReplacedBlocks() throws Exception {
         anvil.mine(3);
         anvil.pay(address(ALICE), ETHER);

@@ -6,11 +6,13 @@ import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class NetworkPollingTest extends EthereumHarness {
     @Override
     String usual() {

@@ -7,6 +7,7 @@ import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.NodeBlock;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.devnet.DecoinDevnet;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Tests the guard against a development node, while other requests discover new blocks concurrently. */
+@Slow
 class ChainGuardTest {
     private static final long FAR_AHEAD = 1_000_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.devnet.DecoinDevnet;
+import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the recovery of one sender's transfers after a crash, with a development node and a simulated clock. */
+@Slow
 class SenderQueueTest {
     private static final long IN_DOUBT_MS = 5_000;
     private static final long START_MS = 1_000_000;

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Slow;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crashes settlement at every step. It must recover from its records without paying twice or jamming the node. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SettlementCrashTest {
     private static final int ACCOUNTS = 16;
 
@@ -70,7 +73,6 @@ class SettlementCrashTest {
 
     @ParameterizedTest
     @MethodSource("steps")
-    @Slow
     void shouldPayNothingTwiceAfterACrash(final SettlementStep step, final CustodyMode mode) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = SettlementHarness.fastContext();
@@ -92,7 +94,6 @@ class SettlementCrashTest {
     /** The ledger lags, the node is slower than a window, and each confirmation is committed alone. */
     @ParameterizedTest
     @MethodSource("overlaps")
-    @Slow
     void shouldPayNothingTwiceAfterACrashInAnOverlap(final SettlementStep step, final CustodyMode mode)
             throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
@@ -124,7 +125,6 @@ class SettlementCrashTest {
     }
 
     @Test
-    @Slow
     void shouldPayNothingTwiceAfterACrashBetweenTwoWindowsInFlight() throws Exception {
         shouldPayNothingTwiceAfterACrashInAnOverlap(SettlementStep.AFTER_OVERLAP_COMMIT, CustodyMode.POOLED);
     }
@@ -135,7 +135,6 @@ class SettlementCrashTest {
     }
 
     @Test
-    @Slow
     void shouldResolveALostResponseByTheTransfersId() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
@@ -148,7 +147,6 @@ class SettlementCrashTest {
     }
 
     @Test
-    @Slow
     void shouldRepostOnlyTransfersThatTheNodeDoesNotKnow() throws Exception {
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.requestTimeoutMs = 100;
@@ -165,7 +163,6 @@ class SettlementCrashTest {
     }
 
     @Test
-    @Slow
     void shouldSettleRefusedTransfersInALaterWindow() throws Exception {
         harness.startAgent(SettlementHarness.fastContext());
         harness.runUntilSettled();
@@ -183,7 +180,6 @@ class SettlementCrashTest {
     }
 
     @Test
-    @Slow
     void shouldSurviveRandomCrashesAndFaultsUnderTrading() throws Exception {
         final long seed = 20_261_122L;
         final Random random = new Random(seed);
@@ -231,8 +227,8 @@ class SettlementCrashTest {
 
     private void tradeUntilItCrashes() throws Exception {
         final Random random = new Random(1);
-        final long deadlineNs = System.nanoTime() + 30_000_000_000L;
-        for (int i = 0; System.nanoTime() < deadlineNs; i++) {
+        final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
+        for (int i = 0; !deadline.hasPassed(); i++) {
             trade(random, 1);
             if (i % 20 == 10) {
                 payFromOutside();

@@ -10,17 +10,25 @@ import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fails if an event moves DEC without being reported, which would leave settlement's targets wrong. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DecMovementsTest {
+    private final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LAST);
+
+    @BeforeAll
+    void trade() {
+        exchange.run(2_000);
+    }
+
     /** Each asset plays DEC in turn, so that it is the base of some markets and the quote of others. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void shouldAddUpToTheStateMachinesBalances(final int asset) {
-        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LAST);
-        exchange.run(2_000);
         final Map<Long, Long> expected = new HashMap<>();
         for (final String balance : exchange.balances()) {
             final String[] fields = balance.split("\\|");

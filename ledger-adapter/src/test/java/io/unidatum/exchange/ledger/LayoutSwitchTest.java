@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks when the adapter switches to the compact layout, and that the ledger goes on while it cannot. */
+@Slow
 class LayoutSwitchTest {
     private static final String STORED_ROWS = """
             SELECT pg_relation_filenode(tableoid), ctid, xmin FROM %s
@@ -36,7 +37,6 @@ class LayoutSwitchTest {
     }
 
     @Test
-    @Slow
     void shouldStoreTheFirstOrderOfANewExchangeInTheCompactLayout() throws SQLException {
         enable();
         market.trade(20);
@@ -73,7 +73,6 @@ class LayoutSwitchTest {
     }
 
     @Test
-    @Slow
     void shouldWriteOnDespiteAnObstacleAndLeaveTheSwitchToTheNextAdapter() throws SQLException {
         postgres.execute(database, "CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM orders");
         enable();
@@ -101,7 +100,6 @@ class LayoutSwitchTest {
     }
 
     @Test
-    @Slow
     void shouldNameALongReaderAndSwitchAfterIt() throws SQLException {
         try (StepwiseLedger ledger = ledger();
                 Connection dump = postgres.connect(database)) {
@@ -121,7 +119,6 @@ class LayoutSwitchTest {
     }
 
     @Test
-    @Slow
     void shouldWaitForTheMaintenanceOfHistory() throws SQLException {
         try (StepwiseLedger ledger = ledger()) {
             try (Connection archiver = postgres.connect(database)) {
@@ -136,7 +133,6 @@ class LayoutSwitchTest {
     }
 
     @Test
-    @Slow
     void shouldSwitchAgainAfterABackupFromBeforeTheEventIsRestored() throws SQLException {
         final String backup = database + "_backup";
         try (StepwiseLedger ledger = ledger()) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the complete adapter, including its threads, connection pool and status port. */
+@Slow
 class LedgerAdapterTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -42,7 +43,6 @@ class LedgerAdapterTest {
     }
 
     @Test
-    @Slow
     void shouldLoseNothingWhenPostgresIsKilledUnderLoad() throws Exception {
         try (TestPostgres victim = TestPostgres.own()) {
             postgres = victim;
@@ -78,7 +78,6 @@ class LedgerAdapterTest {
     }
 
     @Test
-    @Slow
     void shouldWaitForPostgresAndReportThatItIsMissing() throws Exception {
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, "not_there_yet"))) {
             await().atMost(DEADLINE)
@@ -93,7 +92,6 @@ class LedgerAdapterTest {
     }
 
     @Test
-    @Slow
     void shouldLetAMigrationTakeAsLongAsItNeeds() throws Exception {
         database = postgres.createEmptyDatabase();
         postgres.migrate(database, "3");
@@ -146,7 +144,6 @@ class LedgerAdapterTest {
     }
 
     @Test
-    @Slow
     void shouldStartCompanionsOnceTheTablesAreThere() throws Exception {
         final Companion companion = new Companion();
         final LedgerContext ctx = LedgerContexts.of(postgres, database);
@@ -164,7 +161,6 @@ class LedgerAdapterTest {
     }
 
     @Test
-    @Slow
     void shouldReportAFatalErrorAndChangeNothing() throws Exception {
         exchange.run(100);
         try (LedgerAdapter adapter = launch(LedgerContexts.of(postgres, database))) {

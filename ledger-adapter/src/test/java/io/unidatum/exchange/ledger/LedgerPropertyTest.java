@@ -15,13 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the tables with the state machine's final state, for random commands and batch sizes. */
+@Slow
 class LedgerPropertyTest {
     private static final int COMMANDS = 600;
 
     private final TestPostgres postgres = TestPostgres.shared();
 
     @Test
-    @Slow
     void shouldEndWithTheStateMachinesState() {
         Property.tries(5).check(inputs -> {
             final long seed = inputs.draw("seed", seeds());
@@ -42,7 +42,6 @@ class LedgerPropertyTest {
     }
 
     @Test
-    @Slow
     void shouldAuditChangesOfCapacity() throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.CAPACITY);
         exchange.run(400);
@@ -110,7 +109,6 @@ class LedgerPropertyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Slow
     void shouldFollowListingsAndTermsInEitherLayout(final boolean isCompact) throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LIFECYCLES);
         exchange.run(2 * COMMANDS);
@@ -161,7 +159,6 @@ class LedgerPropertyTest {
     }
 
     @Test
-    @Slow
     void shouldWriteAJournalOfEncodingVersionOneAsEver() {
         Property.tries(2).check(seeds(), seed -> {
             final RandomExchange exchange = new RandomExchange(seed, 1);

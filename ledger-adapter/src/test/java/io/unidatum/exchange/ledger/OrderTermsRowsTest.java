@@ -24,6 +24,7 @@ import io.unidatum.exchange.sbe.event.OrderReducedEncoder;
 import io.unidatum.exchange.sbe.event.OrderRefilledEncoder;
 import io.unidatum.exchange.sbe.event.OrderTermsEncoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every row produced by events of encoding version 2, written both command by command and as one batch. */
+@Slow
 class OrderTermsRowsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;

@@ -87,6 +87,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldNoteTheMoneyOfAClosedAccount() throws SQLException {
         tamper("""
                 INSERT INTO accounts (account_id, status, fee_tier, max_open_orders, max_orders_per_second, sequence,
@@ -102,6 +103,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldReportAScaleOfDec() throws SQLException {
         tamper("UPDATE assets SET scale = 1000 WHERE name = 'DEC'");
 
@@ -109,6 +111,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldExplainTablesOfAnotherVersion() throws SQLException {
         tamper("ALTER TABLE balances RENAME COLUMN held TO blocked");
 
@@ -131,6 +134,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindAHeldAmountThatDiffersFromTheStateMachine() throws SQLException {
         tamper("UPDATE balances SET available = 610, held = 0 WHERE account_id = 1001 AND asset_id = 1");
 
@@ -148,6 +152,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindADuplicatedEntry() throws SQLException {
         tamper("INSERT INTO ledger_entries SELECT sequence, account_id, amount, booked_at, asset_id, 9, kind"
                 + " FROM ledger_entries WHERE sequence = 2 AND entry = 1");
@@ -159,6 +164,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindALostEventAlthoughTheRestSumsToZero() throws SQLException {
         tamper("DELETE FROM ledger_entries WHERE sequence = 5");
 
@@ -169,6 +175,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindABalanceThatOnlyOneSideHas() throws SQLException {
         tamper("INSERT INTO balances VALUES (1003, 1, 7, 0, 4)");
         pages = List.of(page(
@@ -196,6 +203,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldFindATransferThatTheNodeDoesNotHave() {
         transactions.remove(TX);
 
@@ -268,6 +276,7 @@ class ReconcilerTest {
     }
 
     @Test
+    @Slow
     void shouldReportWhyARunCouldNotFinish() {
         node.stop(0);
 

@@ -59,6 +59,10 @@ class DeliveryClientTest {
         final List<String> keytool = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
         keytool.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=" + HOST, "-ext", "san=dns:" + HOST));
         keytool.addAll(List.of("-storepass", PASSWORD, "-keystore", store, "-J-XX:TieredStopAtLevel=1"));
+        // The password protects nothing, and stretching it would take most of the time.
+        for (final String use : List.of("keyPbe", "certPbe", "mac")) {
+            keytool.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1");
+        }
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
         final PfxOptions certificate = new PfxOptions().setPath(store).setPassword(PASSWORD);
         // This name server never responds, so the test fails if the HTTP client resolves a name itself.

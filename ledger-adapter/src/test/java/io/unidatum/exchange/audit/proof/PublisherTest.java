@@ -106,6 +106,7 @@ class PublisherTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveOutTradesOfEitherLayoutThatArriveBetweenSlices() throws Exception {
         final TestPostgres postgres = TestPostgres.shared();
         final DataSource trading = postgres.connections(postgres.createDatabase());

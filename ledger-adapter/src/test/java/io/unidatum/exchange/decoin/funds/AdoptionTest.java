@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 class AdoptionTest {
     private static final long FEE = 1_000;
 
@@ -45,7 +46,6 @@ class AdoptionTest {
         harness.close();
     }
 
-    @Slow
     @ParameterizedTest
     @EnumSource(CustodyMode.class)
     void shouldResumeFromLastNightsRecords(final CustodyMode custody) throws Exception {
@@ -102,7 +102,6 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    @Slow
     @Test
     void shouldAdoptTransfersOnBothSidesOfTheScannedHeight() throws Exception {
         start(CustodyMode.POOLED);
@@ -132,7 +131,6 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    @Slow
     @Test
     void shouldAdoptAPayoutInABlockThatTheNodeDoesNotServe() throws Exception {
         start(CustodyMode.POOLED);
@@ -158,7 +156,6 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    @Slow
     @Test
     void shouldRestoreAReleasedDepositThatTheNodeNeverShows() throws Exception {
         harness.completeUpgrade();
@@ -208,7 +205,6 @@ class AdoptionTest {
     }
 
     /** The chain has transfers that were sent only to trigger blocks, including one from a deposit address. */
-    @Slow
     @Test
     void shouldAdoptTransfersThatTriggeredBlocks() throws Exception {
         final FundsContext patient = FundsHarness.fastFunds();
@@ -236,7 +232,6 @@ class AdoptionTest {
     }
 
     /** The cluster was restored too, so a deposit is credited again and a payout remains to be debited. */
-    @Slow
     @Test
     void shouldAdoptTransfersUnknownToARestoredExchange() throws Exception {
         start(CustodyMode.POOLED);
@@ -269,7 +264,6 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
-    @Slow
     @Test
     void shouldAdoptNothingThatItHasNotSigned() throws Exception {
         start(CustodyMode.POOLED);

@@ -10,8 +10,10 @@ import io.unidatum.exchange.decoin.CrashPoints.SettlementStep;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.SimulatedCrash;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Crashes before and after each commit, post and command. Every deposit and withdrawal must take effect exactly once.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class FundsCrashTest {
     private static final long FEE = 100;
 
@@ -56,7 +59,6 @@ class FundsCrashTest {
 
     @ParameterizedTest
     @EnumSource(FundsStep.class)
-    @Slow
     void shouldDoEverythingOnceAfterACrashAround(final FundsStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final int[] visits = {0, visit};
@@ -85,7 +87,6 @@ class FundsCrashTest {
                 "AHEAD_OF_LEDGER",
                 "BETWEEN_CONFIRMATION_COMMITS"
             })
-    @Slow
     void shouldDoEverythingOnceAfterACrashInSettlementAt(final SettlementStep step) throws Exception {
         for (int visit = 1; visit <= 3; visit++) {
             final SettlementContext ctx = FundsHarness.fastSettlement();
@@ -102,7 +103,6 @@ class FundsCrashTest {
     }
 
     @Test
-    @Slow
     void shouldSurviveRandomCrashesAndFaults() throws Exception {
         final Random random = new Random(20_261_123L);
         final Fault[] faults = {Fault.NONE, Fault.NONE, Fault.LOSE_ANSWER, Fault.ANSWER_500, Fault.REFUSE, Fault.HANG};
@@ -142,8 +142,8 @@ class FundsCrashTest {
     private void crashAtWork() {
         final Random random = new Random(7);
         assertThatThrownBy(() -> {
-                    final long deadlineNs = System.nanoTime() + 30_000_000_000L;
-                    while (System.nanoTime() < deadlineNs) {
+                    final Deadline deadline = Deadline.after(Duration.ofSeconds(30));
+                    while (!deadline.hasPassed()) {
                         move(random);
                         harness.runFor(50);
                     }

@@ -46,8 +46,14 @@ class SeedChangeTest {
         harness.close();
     }
 
+    @Test
+    void shouldMoveAllDecOfPooledWallets() throws Exception {
+        shouldMoveAllDecAndContinueWithDepositsAndWithdrawals(CustodyMode.POOLED);
+    }
+
     @ParameterizedTest
-    @EnumSource(CustodyMode.class)
+    @EnumSource(value = CustodyMode.class, mode = EnumSource.Mode.EXCLUDE, names = "POOLED")
+    @Slow
     void shouldMoveAllDecAndContinueWithDepositsAndWithdrawals(final CustodyMode custody) throws Exception {
         start(custody, 0);
         final String deposit = harness.depositAddress(FIRST + 2);

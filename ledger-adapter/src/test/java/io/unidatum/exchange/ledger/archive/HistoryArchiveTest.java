@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Archives and restores four generated months on a real PostgreSQL. */
+@Slow
 class HistoryArchiveTest {
     private static final int TRADES_PER_MONTH = 40;
     /** This is not a multiple of eight, so that some events have their ledger entries split across two files. */
@@ -91,7 +92,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldKeepOrdersThatOutliveThePeriodWithTheirListsAndFills() throws Exception {
         execute("""
                 UPDATE orders SET status = 2 WHERE order_id = 1;
@@ -119,7 +119,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldCountTheEntriesOfKeptTradesOnceOnBothSidesOfTheSwitch() throws Exception {
         execute("UPDATE orders SET status = 2 WHERE order_id IN (1, 26)");
         final List<String> sums = query("SELECT account_id, asset_id, sum(amount) FROM ledger_entries"
@@ -145,7 +144,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldRestoreAPeriodAfterTheSwitchThatWasArchivedBeforeIt() throws Exception {
         // A period that ended before the upgrade has no partition of order_rows.
         execute("DROP TABLE order_rows_2024_01_01; DELETE FROM partitions WHERE name = 'order_rows_2024_01_01'");
@@ -162,7 +160,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldEndAPeriodAtItsLastCancellationThoughThatHasNoRowOfItsOwn() throws Exception {
         ledger.switchLayoutHalfwayThrough(0);
         final long next = Long.parseLong(
@@ -175,7 +172,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldRefuseTheSumsOfAnOlderBuildOnlyAfterTheSwitch() throws Exception {
         final String sums = "INSERT INTO archive_sums VALUES ('trades', 1000, 1, 0)";
         execute(sums);
@@ -185,7 +181,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldApplyThePlanOfAReleasedNameToEveryTableBehindIt() throws Exception {
         ledger.switchLayout();
 
@@ -203,7 +198,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldResumeAfterLosingItsConnectionAtEveryStep() throws Exception {
         final List<String> before = contents();
         ledger.switchLayoutHalfwayThrough(0);
@@ -218,7 +212,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldRemoveNothingUntilTheFilesReadBackCorrectly() throws Exception {
         final List<String> before = contents();
         try (HistoryArchive archive = open(step -> damageEntries())) {
@@ -232,7 +225,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldLoadNothingFromADamagedArchive() throws Exception {
         archive(1);
         final Path damaged = damageEntries();
@@ -247,7 +239,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldRefuseAPeriodThatIsStillNeeded() throws Exception {
         execute("UPDATE reconciliation_runs SET differences = 1");
         assertThatThrownBy(() -> archive(1)).hasMessageContaining("reconciliation");
@@ -281,7 +272,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldRefuseAfterAnUnfinishedRunOnlyIfItFoundDifferences() throws Exception {
         execute("""
                 INSERT INTO reconciliation_runs
@@ -294,7 +284,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldWaitForReadersOfTheOldOpeningBalances() throws Exception {
         final FutureTask<Integer> archiving = new FutureTask<>(() -> archive(1));
         try (Connection reader = source.getConnection()) {
@@ -312,7 +301,6 @@ class HistoryArchiveTest {
     }
 
     @Test
-    @Slow
     void shouldArchiveOnlyOnAScheduleThatIsSetAndLeaveRestoredPeriods() throws Exception {
         final ArchiveContext context = new ArchiveContext();
         context.folder = folder;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.cli.ExchangeRig;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.VertxRestDriver;
 import io.unidatum.exchange.testing.Slow;
@@ -67,6 +68,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void printsTheRowsThatDiffer() throws IOException {
         final LobsterModel model = new LobsterModel(3, true).run(300);
         model.write(messages, book);
@@ -85,6 +87,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void reportsAndCancelsTheOpenOrdersOfTestAccounts() throws IOException {
         try (VertxRestDriver rest = VertxRestDriver.pooled("127.0.0.1", exchange.restPort(), 1, UserError::new)) {
             final ObjectNode order = JsonNodeFactory.instance
@@ -106,6 +109,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void replaysWithoutABook() throws IOException {
         new LobsterModel(4, true).run(300).write(messages, book);
         final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--size-unit", "0.1");
@@ -136,7 +140,8 @@ class ReplayCommandTest {
     @Test
     void reportsThatTheExchangeIsNotRunning() throws IOException {
         new LobsterModel(6, false).run(5).write(messages, book);
-        final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--rest-port", "1");
+        final String unusedPort = Integer.toString(FreePorts.basePort(1));
+        final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--rest-port", unusedPort);
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).contains("start it with 'exchange run'");
     }

@@ -9,6 +9,7 @@ import io.unidatum.exchange.drills.load.DepositTarget.Credit;
 import io.unidatum.exchange.drills.load.NonStandardDeposits;
 import io.unidatum.exchange.drills.load.RandomContracts;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the chains drill's deposit generators and balance judge against an Ethereum node, without an exchange. */
 @Needs(Tool.ANVIL)
+@Slow
 class BalanceJudgeTest {
     private static final BigInteger ETHER = BigInteger.TEN.pow(18);
     private static final long ONE = 100_000_000;

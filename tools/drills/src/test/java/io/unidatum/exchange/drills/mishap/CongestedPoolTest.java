@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.mishap.CongestedPool.Winner;
 import io.unidatum.exchange.testing.Needs;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 @Needs(Tool.ANVIL)
+@Slow
 class CongestedPoolTest {
     private static final long GWEI = 1_000_000_000;
 

@@ -62,6 +62,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldChangeOnlyTheRulesThatAreGiven() {
         assertThat(admin(0, "instrument-rules", "BTC/USD", "--collar", "5%", "--halt", "5m"))
                 .startsWith("BTC/USD has new rules: collar 5 % (50,000 ppm), halt by the collar for 5m");
@@ -107,6 +108,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldKeepTheSecretOfAnApiKeyWhosePermissionsChange() {
         final String account = Long.toString(ACCOUNT);
         final String created = admin(0, "api-key", account, "--withdraw");
@@ -130,6 +132,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldLimitWhatAKeyMaySpend() {
         final String account = Long.toString(ACCOUNT);
         final String id =
@@ -143,6 +146,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAFeeSchedule() {
         assertThat(admin(0, "fee-tier", "5", "-50", "400")).startsWith("Fee tier 5 is set: maker -0.005%, taker 0.04%");
         admin(0, "fee-tier", "6", "-0.01%", "0.03%");
@@ -192,6 +196,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldCancelAndShowTheOrdersOfAFirm() {
         admin(0, "create-account", "7101");
         final String sub = admin(0, "sub-account", "7101", "Günlük").split(" ")[1];
@@ -209,6 +214,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldCreateAndListSubAccounts() throws IOException {
         admin(0, "fee-tier", "3", "0", "0");
         admin(0, "create-account", "7001", "--fee-tier", "3");
@@ -255,6 +261,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldAdministerTheJournalsConsumers() {
         assertThat(admin(0, "consumer", "archive", "--register", "--reason", "copies"))
                 .startsWith("Consumer archive is registered (sequence ");
@@ -282,6 +289,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldWriteReasonsIntoTheJournal() throws IOException {
         final String account = Long.toString(ACCOUNT + 1);
         admin(0, "status", "ETH/USD", "open", "--reason", "why status");

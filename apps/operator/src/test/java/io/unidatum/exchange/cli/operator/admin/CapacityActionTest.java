@@ -11,6 +11,7 @@ import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.ComponentHealth;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.HeapHealth;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,6 +29,7 @@ import picocli.CommandLine;
  * and reports their heap.
  */
 @Timeout(180)
+@Slow
 class CapacityActionTest {
     private final Map<String, String> environment = new HashMap<>();
     private volatile boolean isStarved;

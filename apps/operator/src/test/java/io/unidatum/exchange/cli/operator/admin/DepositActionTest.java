@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an operator's deposit is checked against the ledger once the cluster has evicted old deposit ids. */
+@Slow
 class DepositActionTest {
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
 

@@ -68,6 +68,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(1)
+    @Slow
     void shouldChangeNothingInACheck() {
         assertThat(promote(0, askWitness, "--check")).contains("This site can take over");
 

@@ -7,6 +7,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.fixtures.postgres.PostgresBinaries;
+import io.unidatum.exchange.fixtures.postgres.PreparedData;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
@@ -32,7 +33,6 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.awaitility.Awaitility;
-import org.flywaydb.core.Flyway;
 
 /** A first site of one node, a witness, three standbys, and a PostgreSQL replica that connects through standby 0. */
 final class TwoSites implements AutoCloseable {
@@ -81,7 +81,7 @@ final class TwoSites implements AutoCloseable {
                 "POSTGRES_PORT",
                 Integer.toString(replica.getPort()),
                 "POSTGRES_DB",
-                "postgres",
+                PreparedData.TEMPLATE,
                 "POSTGRES_USER",
                 "promoter",
                 "POSTGRES_PASSWORD",
@@ -173,12 +173,12 @@ final class TwoSites implements AutoCloseable {
     }
 
     private void writeLedger() throws IOException, SQLException {
+        PreparedData.copyTo(folder.resolve("postgres"));
         try (EmbeddedPostgres primary = startPostgres();
-                Connection connection = primary.getPostgresDatabase().getConnection()) {
-            Flyway.configure().dataSource(primary.getPostgresDatabase()).load().migrate();
+                Connection connection = primary.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
             final LedgerAdapter ledger = exchange.launchLedger(ctx -> {
                 ctx.postgres.port = primary.getPort();
-                ctx.postgres.database = "postgres";
+                ctx.postgres.database = PreparedData.TEMPLATE;
                 ctx.postgres.user = "postgres";
             });
             try (ledger) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.node.backup.BackupCipher;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class DatabaseRestoreTest {
     }
 
     @Test
+    @Slow
     void shouldLeaveNoPartOfADamagedDump() throws Exception {
         final byte[] bytes = Files.readAllBytes(backup.encryptedDumpFile());
         Files.write(backup.encryptedDumpFile(), Arrays.copyOf(bytes, bytes.length - 1));

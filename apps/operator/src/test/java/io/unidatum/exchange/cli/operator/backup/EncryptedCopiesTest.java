@@ -56,6 +56,7 @@ class EncryptedCopiesTest {
     }
 
     @Test
+    @Slow
     void shouldReportAWrongPassword() throws Exception {
         new QuickRepository(PASSWORD).create(repository);
         Files.writeString(password, "another");

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class CertificateCheckTest {
     private static final char[] PASSWORD = "only for this test".toCharArray();
     private static final int DAYS = 90;
@@ -81,6 +83,11 @@ class CertificateCheckTest {
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
                         "-J-XX:TieredStopAtLevel=1",
+                        "-J-XX:+UseSerialGC",
+                        // The password protects nothing, and stretching it would take most of the time.
+                        "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                        "-J-Dkeystore.pkcs12.macIterationCount=1",
                         "-genkeypair",
                         "-keyalg",
                         algorithm,

@@ -59,6 +59,7 @@ class StatePageTest {
     }
 
     @Test
+    @Slow
     void shouldListEverySurvivingOrderOnceWhileTradingContinues() {
         Property.tries(10).check(seeds(), seed -> {
             start(seed, EncodingVersions.LAST);
@@ -95,6 +96,7 @@ class StatePageTest {
     }
 
     @Test
+    @Slow
     void shouldRejectOrExecuteAnyParameters() {
         start(1, EncodingVersions.LAST);
         final List<String> values =
