@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which JDK and class cache the launcher script chooses. Its JVMs are stubs that print their command line. */
+/**
+ * Tests which JDK, class cache and locale the launcher script chooses. Its JVMs are stubs that print their command line
+ * and their locale's encoding.
+ */
 class LauncherRuntimeTest {
     @TempDir
     private Path home;
@@ -93,11 +96,24 @@ class LauncherRuntimeTest {
                 .doesNotContain("classes-");
     }
 
+    @ParameterizedTest
+    @CsvSource({"LANG, ''", "LC_ALL, C", "LANG, xx_XX.UTF-8", "LANG, C.UTF-8"})
+    void shouldLetJavaReadAccentsWithoutAUsableLocale(final String variable, final String locale) throws IOException {
+        assertThat(launch("node", Map.of(variable, locale)).lines().skip(1)).containsExactly("UTF-8");
+    }
+
+    @Test
+    void shouldReplaceALocaleOfWhichOnePartIsNotInstalled() throws IOException {
+        final String output = launch("node", Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"));
+
+        assertThat(output.lines().skip(1)).containsExactly("UTF-8");
+    }
+
     private Path jdk(final String name, final String version) throws IOException {
         final Path bin = Files.createDirectories(home.resolve(name).resolve("bin"));
         Files.writeString(bin.resolveSibling("release"), "JAVA_VERSION=\"" + version + "\"\n");
         Files.setPosixFilePermissions(
-                Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$0 $*\"\n"),
+                Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$0 $*\"\nlocale charmap\n"),
                 PosixFilePermissions.fromString("rwx------"));
         return bin.getParent().toRealPath();
     }
