@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
+import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
@@ -86,8 +87,10 @@ final class Welcome {
     private String command() {
         final Path here = Path.of("").toAbsolutePath();
         final Path script = Distribution.home().orElse(here).resolve("bin").resolve("exchange");
-        final String dataDir = folder.root().equals(here.resolve("data")) ? "" : "DATA_DIR=" + folder.root() + " ";
-        return dataDir + (script.startsWith(here) ? here.relativize(script) : script);
+        final String dataDir = folder.root().equals(here.resolve("data"))
+                ? ""
+                : "DATA_DIR=" + ShellWord.of(folder.root().toString()) + " ";
+        return dataDir + ShellWord.of((script.startsWith(here) ? here.relativize(script) : script).toString());
     }
 
     private String simulatedTraders() {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.LiveView;
 import io.unidatum.exchange.cli.operator.state.StateSource;
@@ -270,8 +271,7 @@ public final class AdminRunner implements AutoCloseable {
     private static String toShellCommand(final List<String> words) {
         final StringBuilder text = new StringBuilder("exchange");
         for (final String word : words) {
-            text.append(' ')
-                    .append(word.matches("[A-Za-z0-9_=/.:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'");
+            text.append(' ').append(ShellWord.of(word));
         }
         return text.toString();
     }
