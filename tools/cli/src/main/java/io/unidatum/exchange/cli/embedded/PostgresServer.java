@@ -50,7 +50,8 @@ public final class PostgresServer {
     }
 
     /**
-     * Extracts the binaries and creates the data folder and database, if necessary.
+     * Extracts the binaries and creates the data folder and database, if necessary. Removes the lock file of a server
+     * that was killed.
      *
      * @throws UserError if any step fails.
      */
@@ -58,6 +59,7 @@ public final class PostgresServer {
         tools.unpack();
         final Path mark = folder.resolve("exchange.ready");
         if (Files.exists(mark)) {
+            PostgresLockFile.removeIfStale(folder);
             return;
         }
         try {

@@ -10,6 +10,7 @@ import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.runtime.RedisAddress;
 import io.unidatum.exchange.runtime.RedisAddress.Login;
 import io.unidatum.exchange.testing.Slow;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -53,6 +54,8 @@ class EmbeddedServersTest {
         }
         assertThat(server.isReady()).isFalse();
 
+        // A power failure can leave an empty lock file, with which PostgreSQL refuses to start.
+        Files.createFile(folder.resolve("pg").resolve("postmaster.pid"));
         server.prepare();
         final Process second = start(server.command());
         try {
