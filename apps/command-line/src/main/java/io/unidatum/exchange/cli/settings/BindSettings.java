@@ -25,7 +25,7 @@ public final class BindSettings extends SettingGroup {
     @Setting(
             name = "AERON_FOLDER",
             text = "Folder for Aeron's shared memory; default: /dev/shm if it exists, else the folder for temporary "
-                    + "files")
+                    + "files. `run` also uses the latter if /dev/shm has less than 1 GiB free")
     private Path aeronFolder;
 
     @Setting(
@@ -69,7 +69,9 @@ public final class BindSettings extends SettingGroup {
 
     public Path aeronFolder(final DataSettings data) {
         if (aeronFolder != null) {
-            return data.resolve(aeronFolder);
+            final Path folder = data.resolve(aeronFolder);
+            AeronPath.check("AERON_FOLDER", folder.toString());
+            return folder;
         }
         return Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
     }

@@ -60,7 +60,11 @@ final class LocalExchange {
     private final Map<String, String> environment;
     private final List<MemberEndpoints> members;
 
-    LocalExchange(final RunOptions options, final ExplicitSettings given, final LocalDataFolder folder) {
+    LocalExchange(
+            final RunOptions options,
+            final ExplicitSettings given,
+            final LocalDataFolder folder,
+            final Path aeronFolder) {
         this.options = options;
         this.given = given;
         this.folder = folder;
@@ -84,7 +88,7 @@ final class LocalExchange {
                 ? given.values().get("CLUSTER_HOSTS")
                 : String.join(",", Collections.nCopies(ProcessNames.MEMBERS, host));
         this.members = MemberEndpoints.parse(hosts, options.cluster.basePort);
-        this.environment = environment(hosts);
+        this.environment = environment(hosts, aeronFolder);
     }
 
     private int port(final String name, final int port) {
@@ -416,9 +420,10 @@ final class LocalExchange {
         return script;
     }
 
-    private Map<String, String> environment(final String hosts) {
+    private Map<String, String> environment(final String hosts, final Path aeronFolder) {
         final Map<String, String> values = given.values();
         values.put("DATA_DIR", folder.root().toString());
+        unlessGiven(values, SharedMemory.SETTING, aeronFolder.toString());
         values.put("CLUSTER_HOSTS", hosts);
         values.put("ENABLE_TEST_ACCOUNTS", Boolean.toString(testAccounts()));
         unlessGiven(values, "OWN_HOST", host);

@@ -13,6 +13,7 @@ import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.cli.settings.SyntaxMigration;
 import java.nio.channels.FileLock;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,13 +59,19 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final RunConsole console = new RunConsole(out());
         final LocalDataFolder folder = new LocalDataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
+        FreeSpace.of(folder.root()).require("DATA_DIR");
         folder.create();
         if (source.isNewDeployment()) {
             SyntaxMigration.markAsNew(folder.root());
         }
         final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));
         final ExplicitSettings given = ExplicitSettings.of(spec.commandLine().getParseResult(), source);
-        final LocalExchange exchange = new LocalExchange(options, given, folder);
+        final Path aeronFolder = SharedMemory.folder(
+                FreeSpace.of(options.network.aeronFolder(options.data)),
+                given.isGiven(SharedMemory.SETTING),
+                FreeSpace.of(Path.of(System.getProperty("java.io.tmpdir"))),
+                console::line);
+        final LocalExchange exchange = new LocalExchange(options, given, folder, aeronFolder);
         checkSettings(exchange);
 
         final PidFile left = PidFile.read(folder.pidFile());

@@ -4,6 +4,7 @@ import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.cli.settings.AeronPath;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterSettings;
@@ -163,6 +164,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
                         .count()
                 > 1) {
             throw new UserError("--rehearse, --postgres-to and --save-ledger cannot be combined with another action");
+        }
+        if (scratch != null) {
+            AeronPath.check("--rehearse", scratch.toAbsolutePath().normalize().toString());
         }
         if (until != null && postgresTarget == null) {
             throw new UserError("--until needs --postgres-to");

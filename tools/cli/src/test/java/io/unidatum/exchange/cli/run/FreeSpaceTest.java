@@ -1,0 +1,31 @@
+package io.unidatum.exchange.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.unidatum.exchange.cli.base.UserError;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FreeSpaceTest {
+    @Test
+    void shouldSayWhatToChangeOnAFullDisk() {
+        assertThatThrownBy(() -> new FreeSpace(Path.of("/srv/data"), 5L << 20).require("DATA_DIR"))
+                .isInstanceOf(UserError.class)
+                .hasMessage("DATA_DIR=/srv/data has 5 MiB free, and 'run' needs 1024: make room, or set DATA_DIR to a "
+                        + "folder on another disk");
+    }
+
+    @Test
+    void shouldMeasureAFolderThatDoesNotExistYet(@TempDir final Path parent) {
+        assertThat(FreeSpace.of(parent.resolve("new/data")).bytes())
+                .isBetween(1L, parent.toFile().getTotalSpace());
+        assertThat(parent).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldAcceptAFileSystemThatReportsNoSize() {
+        assertThat(FreeSpace.of(Path.of("/proc")).isEnough()).isTrue();
+    }
+}
