@@ -311,8 +311,9 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-UseCodeCacheFlushing -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
     <!-- As the launcher has them, for the same reasons. -->
     <test.driver>-Daeron.driver.async.executor.enabled=false -Daeron.counters.buffer.length=1m -Dio.netty.jfr.enabled=false</test.driver>
-    <!-- Otherwise Nagle's algorithm delays each response of the JDK's HTTP server, which most mocks use. -->
-    <test.http>-Dsun.net.httpserver.nodelay=true</test.http>
+    <!-- Otherwise Nagle's algorithm delays each response of the JDK's HTTP server, which most mocks use. The class
+         OwnedHttpServers needs the server's package. -->
+    <test.http>-Dsun.net.httpserver.nodelay=true --add-exports jdk.httpserver/sun.net.httpserver=ALL-UNNAMED</test.http>
     <!-- Surefire's default is the order of the file system, which differs between clones. -->
     <test.order>reversealphabetical</test.order>
     <!-- Where a distribution's or a library's jar lies with all that it needs. -->
@@ -1016,9 +1017,10 @@
             <environmentVariables>
               <JAVA_HOME>${java.home}</JAVA_HOME>
             </environmentVariables>
-            <!-- Applies the extension ThreadErrors to every test. -->
+            <!-- Applies the extension ThreadErrors to every test, and to the threads of its HTTP servers. -->
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <com.sun.net.httpserver.HttpServerProvider>io.unidatum.exchange.testing.OwnedHttpServers</com.sun.net.httpserver.HttpServerProvider>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <runOrder>${test.order}</runOrder>

@@ -17,6 +17,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.testing.Rebinding;
+import io.unidatum.exchange.testing.ThreadErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -105,11 +106,10 @@ class DecoinGateTest {
 
     @Test
     void shouldPostATransferOnceAtWhicheverStepItIsKilled() throws IOException {
+        ThreadErrors.expect(SuddenDeath.class);
         for (final GateStep deadly : GateStep.values()) {
             crashPoints = step -> {
                 if (step == deadly) {
-                    // ThreadErrors.expect does not reach this thread, because HttpServer passes on no thread locals.
-                    Thread.currentThread().setUncaughtExceptionHandler((thread, death) -> {});
                     throw new SuddenDeath();
                 }
             };

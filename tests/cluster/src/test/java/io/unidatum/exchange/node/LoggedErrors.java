@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
-/** Fails a test during which a thread of its class has logged an error that the test did not expect. */
+/** Fails a test during which an unexpected error was logged, unless by a thread that another class has started. */
 public final class LoggedErrors implements BeforeEachCallback, AfterEachCallback {
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final Collector collector = new Collector();
@@ -41,6 +41,10 @@ public final class LoggedErrors implements BeforeEachCallback, AfterEachCallback
         }
     }
 
+    private boolean isOfAnotherClass(final ThreadOwner owner) {
+        return owner != ThreadOwner.RUN && !owner.className().equals(testClass);
+    }
+
     private static Logger root() {
         return (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     }
@@ -49,7 +53,7 @@ public final class LoggedErrors implements BeforeEachCallback, AfterEachCallback
         @Override
         protected void append(final ILoggingEvent event) {
             if (event.getLevel().isGreaterOrEqual(Level.ERROR)
-                    && ThreadOwner.current().className().equals(testClass)) {
+                    && !isOfAnotherClass(ThreadOwner.current())) {
                 errors.add(event.getFormattedMessage()
                         + (event.getThrowableProxy() == null
                                 ? ""

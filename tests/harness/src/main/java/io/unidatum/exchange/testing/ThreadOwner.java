@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class ThreadOwner {
     /** Owns the threads that no test has started. It never ends. */
-    static final ThreadOwner RUN = new ThreadOwner(null, "no test", "no test");
+    public static final ThreadOwner RUN = new ThreadOwner(null, "no test", "no test");
 
     private static final ThreadLocal<ThreadOwner> CURRENT = new InheritableThreadLocal<>();
 

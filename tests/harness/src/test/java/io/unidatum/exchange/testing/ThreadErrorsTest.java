@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +42,22 @@ class ThreadErrorsTest {
     @Test
     void shouldCountThreadsThatFieldsAndOtherThreadsStart() {
         assertThat(failuresOf(Indirect.class)).containsExactly(entry("idle()", message("Indirect#idle")));
+    }
+
+    @Test
+    void shouldOwnTheRequestThreadsOfAnHttpServer() throws Exception {
+        final CompletableFuture<ThreadOwner> owner = new CompletableFuture<>();
+        final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(request -> new Thread(request).start());
+        server.createContext("/", call -> owner.complete(ThreadOwner.current()));
+        server.start();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort())) {
+            socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(owner.get(1, TimeUnit.MINUTES)).isSameAs(ThreadOwner.current());
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
