@@ -97,7 +97,10 @@ class RestartsUnderLoadTest {
             for (int i = 0; i < KILLS; i++) {
                 trading.awaitOrders(10 + random.nextInt(40));
                 takeSnapshotPerhaps();
+                // A new JVM needs seconds of CPU to load its classes, and trading at full speed would starve it.
+                trading.pace(Duration.ofMillis(50));
                 gateway.start();
+                trading.pace(Duration.ZERO);
                 questions(gateway.restPort(), gateway.webSocketPort()).ask(QUESTIONS);
                 gateway.suspend(Duration.ofMillis(PAUSE_MS + random.nextInt(PAUSE_MS)));
                 questions(gateway.restPort(), gateway.webSocketPort()).ask(QUESTIONS);
