@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.TestCertificate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,6 +55,7 @@ class CertificateRenewalTest {
     }
 
     @Test
+    @Slow
     void shouldServeARenewedCertificateAndKeepOpenSessions() throws Exception {
         final int tcpPort = files.netServer(vertx, new NetServerOptions())
                 .connectHandler(socket -> socket.handler(socket::write))

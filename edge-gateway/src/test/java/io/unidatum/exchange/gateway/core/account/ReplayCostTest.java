@@ -8,6 +8,7 @@ import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a replay for a busy account reads one page at a time, wherever it starts. */
+@Slow
 class ReplayCostTest {
     private static final Set<Long> BUSY = Set.of(GeneratedLedger.BUSY_ACCOUNT);
     private static final String PLAIN_STEPS = """

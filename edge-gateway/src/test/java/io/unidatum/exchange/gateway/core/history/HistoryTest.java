@@ -39,6 +39,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /** Tests history queries against a real PostgreSQL with the ledger's schema. */
+@Slow
 class HistoryTest {
     private static final InstrumentDirectory INSTRUMENTS = new InstrumentDirectory();
 
@@ -330,7 +331,6 @@ class HistoryTest {
 
     /** The first server accepts the connection but never responds, like a host that hangs. */
     @Test
-    @Slow
     void shouldReadFromTheNextServerWhenTheFirstOneDoesNotAnswer() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 History second = new History(

@@ -13,6 +13,7 @@ import io.unidatum.exchange.sbe.order.CancelOrderEncoder;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalEncoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.util.Random;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -122,6 +123,7 @@ class CommandGateTest {
     }
 
     @Test
+    @Slow
     void shouldNeverThrowOnRandomBytesAndAdmitOnlyValidCommands() {
         int admitted = 0;
         for (int seed = 0; seed < 200_000; seed++) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.testing.Slow;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -89,6 +90,7 @@ class WaitingInputTest {
     }
 
     @Test
+    @Slow
     void shouldBackdateTheInputBehindAFullWindowUntilThePong() throws IOException {
         final Runnable resume = blockLoop(() -> {});
         final CompletableFuture<Void> sent =

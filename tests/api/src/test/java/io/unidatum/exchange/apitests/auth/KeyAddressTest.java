@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.auth.ApiSecrets;
 import io.unidatum.exchange.runtime.IpNetworks;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
+import io.unidatum.exchange.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,7 @@ class KeyAddressTest {
     }
 
     @Test
+    @Slow
     void shouldFindTheClientBehindSeveralProxies() throws IOException {
         final long key = SANDBOX.exchange().createApiKey(26012, ELSEWHERE);
         try (EdgeGateway gateway = behind("127.0.0.1,198.51.100.1")) {
@@ -70,6 +72,7 @@ class KeyAddressTest {
     }
 
     @Test
+    @Slow
     void shouldNotBelieveAPeerThatIsNotListed() throws IOException {
         final long near = SANDBOX.exchange().createApiKey(26013, "127.0.0.0/8");
         final long far = SANDBOX.exchange().createApiKey(26013, ELSEWHERE);

@@ -37,6 +37,7 @@ import io.unidatum.exchange.sbe.session.FillDecoder;
 import io.unidatum.exchange.sbe.session.MarketDefinitionDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,6 +205,7 @@ class BinaryMakerTest {
     }
 
     @Test
+    @Slow
     void shouldReportTheDeadManTimerOnlyToClientsThatKnowItsMessage() throws IOException {
         final long timeoutNs = TimeUnit.SECONDS.toNanos(1);
         try (RawMaker maker = session(65006, NO_EVENTS);

@@ -9,12 +9,14 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a binary client that exceeds its session's rate limit, which also counts cancels. */
+@Slow
 class BinaryRateLimitTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(24);

@@ -29,6 +29,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.sbe.session.RejectDecoder;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +83,7 @@ class NumberedCommandsTest {
     }
 
     @Test
+    @Slow
     void shouldLimitTheSendersThatAFirmOpensOverAllItsSessions() throws IOException {
         final long account = ACCOUNT - 4;
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {

@@ -7,6 +7,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,6 +83,7 @@ class DrainTest {
     }
 
     @Test
+    @Slow
     void shouldDrainForTwoHealthCheckIntervalsEvenWhenIdle() {
         final EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.tlsByProxy = true;

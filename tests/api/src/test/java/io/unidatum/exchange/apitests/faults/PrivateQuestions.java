@@ -12,18 +12,19 @@ import io.unidatum.exchange.client.view.BalanceView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.testing.Deadline;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Sends random account queries to a gateway, and verifies the responses against the journal. Each response must reflect
  * everything acknowledged before the gateway started, and any minimum sequence in the request.
  */
 final class PrivateQuestions {
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final int webSocketPort;
     private final RestClient rest;
@@ -50,10 +51,10 @@ final class PrivateQuestions {
 
     /** Sends queries until the given number have succeeded. */
     void ask(final int count) {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        final Deadline deadline = Deadline.after(DEADLINE);
         final int wanted = responses + count;
         while (responses < wanted) {
-            assertThat(System.nanoTime()).as("the gateway only ever says 503").isLessThan(deadlineNs);
+            assertThat(deadline.hasPassed()).as("the gateway only ever says 503").isFalse();
             final Placed order = trading.any(random);
             isComplete |= !rest.get("/health").json().at("/components/gateway").has("problem");
             switch (random.nextInt(6)) {

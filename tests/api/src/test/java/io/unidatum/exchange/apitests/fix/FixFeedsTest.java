@@ -44,6 +44,7 @@ import quickfix.Message;
  * Compares FIX drop copies and market data with the REST responses. The cluster is not shared, because
  * {@link FirmCases} changes the fee tiers.
  */
+@Slow
 class FixFeedsTest {
     private static final List<Long> ACCOUNTS = List.of(1001L, 1002L);
 
@@ -81,7 +82,6 @@ class FixFeedsTest {
     }
 
     @Test
-    @Slow
     void shouldCopyEachFillOnceThoughTheBackOfficeWasCutOffAndAwayAndChangedGateways() throws Exception {
         final long[] keys = ACCOUNTS.stream()
                 .mapToLong(account -> exchange.createApiKey(account, false, true))
@@ -190,7 +190,6 @@ class FixFeedsTest {
     }
 
     @Test
-    @Slow
     void shouldNotFollowAnAccountWhoseKeyIsSwitchedOff() {
         final long other = exchange.createApiKey(1004, false, false);
         final long own = exchange.createApiKey(1003, false, true);
@@ -266,13 +265,11 @@ class FixFeedsTest {
     }
 
     @Test
-    @Slow
     void shouldShowAFirstSessionThatRuns() throws Exception {
         runFirstSession(Long.toString(exchange.createApiKey(1005, true, true)));
     }
 
     @Test
-    @Slow
     void shouldContinueTheFirstSessionAndBeginAnotherForAnotherAccount() throws Exception {
         runFirstSession("", "", Long.toString(exchange.createApiKey(1004, true, true)));
     }

@@ -13,6 +13,7 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.protocol.SpendingLimit;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
 
 /** Trades over FIX with an API key and TLS, and compares the execution reports with REST. */
+@Slow
 class FixOrdersTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(53);

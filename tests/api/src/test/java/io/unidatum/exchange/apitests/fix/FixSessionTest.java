@@ -1,15 +1,18 @@
 package io.unidatum.exchange.apitests.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.apitests.fixtures.FixGateways;
 import io.unidatum.exchange.apitests.fixtures.FixTrader;
 import io.unidatum.exchange.apitests.fixtures.RawFixClient;
+import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -20,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -465,6 +469,28 @@ class FixSessionTest {
             assertThat(client.read()).contains("|35=1|", "|112=");
             clock.advance(Duration.ofSeconds(30));
             assertThat(client.read("5")).as("who does not answer is gone").isNotEqualTo("");
+        }
+    }
+
+    /** This is the first tier's test of the other two services. {@link FixFeedsTest} has their variants. */
+    @Test
+    void shouldShowATradeInMarketDataAndInADropCopy(@TempDir final Path folder) {
+        final long key = SANDBOX.exchange().createApiKey(55002, false, true);
+        final RestClient rest = new RestClient(gateway.restPort(), "ETH55/USD");
+        try (RawFixClient feed = new RawFixClient(gateway.fixPort(FixPurpose.MARKET_DATA), name());
+                BackOffice office = new BackOffice(folder, gateway.fixPort(FixPurpose.DROP_COPY), key)) {
+            office.awaitLogon();
+            feed.logOn(55002);
+            feed.send("35=V|", "262=book|263=1|264=0|267=3|269=0|269=1|269=2|146=1|55=ETH55USD|");
+            assertThat(feed.read("W")).contains("|55=ETH55USD|");
+
+            final String orderId = rest.as(55002).order("buy", "2", "70").text("order_id");
+            assertThat(feed.read("X")).contains("|269=0|", "|270=70|", "|271=2|");
+            rest.as(55003).order("sell", "2", "70");
+
+            await().until(() -> feed.read("X"), update -> update.contains("|269=2|"));
+            office.await(report -> BackOffice.text(report, 150).equals("F")
+                    && BackOffice.text(report, 37).equals(orderId));
         }
     }
 

@@ -7,6 +7,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class RateLimitTest {
     }
 
     @Test
+    @Slow
     void shouldCountAnOrderOnceHoweverOftenTheGatewayTriesIt() {
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.maxOrdersPerSecondPerAccount = 4;
@@ -84,6 +86,7 @@ class RateLimitTest {
     }
 
     @Test
+    @Slow
     void shouldReturnARetrysOutcomeEvenAboveLimit() {
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
             ctx.maxOrdersPerSecondPerAccount = 3;
@@ -117,6 +120,7 @@ class RateLimitTest {
     }
 
     @Test
+    @Slow
     void shouldLimitEvenRejectedWithdrawalsButAnswerARetry() {
         try (EdgeGateway gateway = SANDBOX.gateway(ctx -> ctx.nanoClock = nowNs::get)) {
             final RestClient rest = SANDBOX.rest(gateway).as(29006);

@@ -36,6 +36,7 @@ import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
 import io.unidatum.exchange.sbe.publicdata.UnsubscribeEncoder;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,6 +83,7 @@ class PublicMarketDataTest {
     }
 
     @Test
+    @Slow
     void shouldGiveEveryClientTheBookOfLevel2ThroughIcebergsAmendmentsSelfTradesAndAnAuction() {
         final Reader tcp = new Reader();
         try (WsClient json = WsClient.connect(gateway.webSocketPort());
@@ -189,6 +191,7 @@ class PublicMarketDataTest {
     }
 
     @Test
+    @Slow
     void shouldKeepTheBestOrdersOfADeepBookAndGiveAStalledReaderOneSnapshot() throws IOException {
         final String order =
                 "{\"symbol\":\"ETH27/USD\",\"side\":\"buy\",\"type\":\"limit\",\"quantity\":1,\"price\":1}";
@@ -233,6 +236,7 @@ class PublicMarketDataTest {
     }
 
     @Test
+    @Slow
     void shouldMoveTheLibraryToTheNextGatewayAndKeepTradersPlacesFree() throws IOException {
         final Reader reader = new Reader();
         final EdgeGateway lost = SANDBOX.gateway(ctx -> {
@@ -264,6 +268,7 @@ class PublicMarketDataTest {
     }
 
     @Test
+    @Slow
     void shouldGiveOneAddressAQuarterOfThePlacesAndFreeThoseOfAClientThatLeftRequestsBehind() throws IOException {
         final byte[] request = subscribe(SYMBOL, DataChannel.ORDERBOOK, 1000);
         try (EdgeGateway small = SANDBOX.gateway(ctx -> {

@@ -11,6 +11,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -141,6 +142,7 @@ class OrderTypesOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldExpireAnOrderByTheClustersClock() {
         final Duration lifetime = Duration.ofSeconds(20);
         try (Exchange exchange = Exchange.launch(1);

@@ -11,6 +11,7 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.math.BigDecimal;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -325,6 +326,7 @@ class OrdersOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldReadOwnWritesHereAndWaitForASequenceElsewhere() {
         try (EdgeGateway other = SANDBOX.gateway(ctx -> ctx.limits.readWait = Duration.ofMillis(300))) {
             final RestClient elsewhere = SANDBOX.rest(other).as(16003);

@@ -88,6 +88,7 @@ class SpotApiStreamsTest {
     }
 
     @Test
+    @Slow
     void shouldSendSeveralStreamsWithTheirNames() {
         try (WsClient client = WsClient.connect(
                 gateway.webSocketPort(), "/stream?streams=dec32usd@trade/DEC32USD@aggTrade/dec32usd@bookTicker")) {

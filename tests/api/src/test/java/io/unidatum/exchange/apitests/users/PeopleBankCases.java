@@ -46,6 +46,7 @@ abstract class PeopleBankCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldConfirmAndMailTheBeneficiary() throws IOException, SQLException {
         final Person person = signUp("payee@example.com");
         person.receive(USD, 100 * UNIT);

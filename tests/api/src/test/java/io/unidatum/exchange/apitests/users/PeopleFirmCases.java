@@ -8,6 +8,7 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
+import io.unidatum.exchange.testing.Slow;
 import java.security.InvalidKeyException;
 import java.sql.SQLException;
 import java.util.List;
@@ -49,6 +50,7 @@ abstract class PeopleFirmCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldAskForTheSecondFactorAndEndAllKeysWithThePassword() throws InvalidKeyException {
         final Person wes = signUp("wes@example.com");
         final String sub = wes.subAccount("bots");
@@ -74,6 +76,7 @@ abstract class PeopleFirmCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldCloseAFirmOnlyIfAllItsAccountsAreEmpty() throws SQLException {
         final SupportRequests support = new SupportRequests(database);
         final Person rich = signUp("xia@example.com");

@@ -46,6 +46,7 @@ class PeopleTest {
     class Keys extends PeopleKeyCases {}
 
     @Nested
+    @Slow
     class FullExchange extends PeopleCapacityCases {}
 
     @Nested
@@ -73,6 +74,7 @@ class PeopleTest {
     class PublicPages extends PeoplePublicPageCases {}
 
     @Nested
+    @Slow
     class Support extends PeopleSupportCases {}
 
     @Nested
@@ -80,8 +82,10 @@ class PeopleTest {
     class Closing extends PeopleClosingCases {}
 
     @Nested
+    @Slow
     class Webhooks extends PeopleWebhookCases {}
 
     @Nested
+    @Slow
     class TwoInstances extends PeopleRedundancyCases {}
 }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -45,6 +46,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldRepeatTheOutcomeForAUsedCodeAtAnyGateway() {
         final Person person = funded("retrying@example.com");
         final String code = person.enrol().nextCode();
@@ -67,6 +69,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldNotPayAgainOnceTheClusterHasForgottenTheRequest() throws SQLException {
         final Person person = funded("late@example.com");
         final String code = person.enrol().nextCode();
@@ -87,6 +90,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldLeaveASessionNoOtherWayToWithdraw() {
         final Person person = funded("firm.guarded@example.com");
         person.enrol();
@@ -115,6 +119,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldRefuseWithdrawalsThatAMissingServiceCannotVerify() throws IOException {
         final Person plain = funded("unverified@example.com");
         final HttpServer relay = relayToService();
@@ -138,6 +143,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     }
 
     @Test
+    @Slow
     void shouldMailEachWithdrawalAndSecurityChange() throws IOException, SQLException {
         final Person person = funded("informed@example.com");
         final RestClient session = person.here();

@@ -167,6 +167,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldPreserveTheOrderOverSeveralPagesAndSendOnlySubscribedEvents() {
         final JsonNode webhook = register(",\"events\":[\"fill\"]");
         customer.post(path(webhook) + "/pause", null);
@@ -297,6 +298,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldRetryThenDisableVisiblyAndResumeWhereItStopped() throws SQLException {
         receiver.status = nth -> 500;
         final JsonNode webhook = register("");
@@ -317,6 +319,7 @@ class WebhooksTest {
     }
 
     @Test
+    @Slow
     void shouldWaitAsLongAsTheReceiverAsksUpToADay() throws SQLException {
         receiver.status = nth -> 429;
         receiver.responseHeaders = Map.of("Retry-After", List.of("7200"));

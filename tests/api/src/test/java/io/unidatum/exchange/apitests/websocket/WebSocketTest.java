@@ -95,6 +95,7 @@ class WebSocketTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAClientsBookEqualToTheRestBookWithoutAGap() {
         try (WsClient client = WsClient.connect(gateway.webSocketPort())) {
             client.send("{\"type\":\"subscribe\",\"channel\":\"orderbook\",\"symbol\":\"ETH33/USD\",\"depth\":5}");

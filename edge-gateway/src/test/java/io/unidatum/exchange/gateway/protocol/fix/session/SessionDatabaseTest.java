@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.protocol.fix.session.SessionOwnership.Origin;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -15,6 +16,7 @@ import quickfix.UtcTimestampPrecision;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.SendingTime;
 
+@Slow
 class SessionDatabaseTest {
     private final TestPostgres postgres = TestPostgres.shared();
     private final String name = postgres.createEmptyDatabase();

@@ -10,9 +10,9 @@ import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class UserEventsTest {
     @Test
-    @Slow
     void shouldSendTheSameEventsForGroupsAsForSingleCommands() {
         Property.tries(2).check(seeds(), seed -> GroupedFeeds.assertSameOutput(seed, UserEventsTest::subscribe));
     }
