@@ -46,8 +46,18 @@ class BookHistoryTest implements JournalHandler, PublishedMarketListener {
     }
 
     @Test
+    void booksFromAnImageAreThoseOfTheWholeJournalInTwoHistories() {
+        checkBooksFromAnImage(Property.tries(2));
+    }
+
+    @Test
+    @Slow
     void booksFromAnImageInTheMiddleAreThoseOfTheWholeJournal() {
-        Property.tries(20).check(seeds(), seed -> {
+        checkBooksFromAnImage(Property.tries(20));
+    }
+
+    private static void checkBooksFromAnImage(final Property property) {
+        property.check(seeds(), seed -> {
             final BookHistoryTest follower = new BookHistoryTest();
             final RandomHistory history = new RandomHistory(seed, EncodingVersions.LASTING_STOPS, follower.sink());
             history.run(new Random(seed).nextInt(COMMANDS));

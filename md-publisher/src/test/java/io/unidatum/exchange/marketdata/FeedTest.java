@@ -23,6 +23,7 @@ import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedEncoder;
 import io.unidatum.exchange.sbe.marketdata.BookSnapshotDecoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportDecoder;
+import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -139,6 +140,7 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
+    @Slow
     void receiverThatJoinsLaterGetsBooksTradesAndTickersSoon() {
         feed.goLive(System.nanoTime());
         try (FeedReceiver first = new FeedReceiver(aeron, port)) {
@@ -162,6 +164,7 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
+    @Slow
     void sendsNoPastUpdatesBeforeItIsLive() {
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {
             for (int i = 0; i < 2_000; i++) {
@@ -178,6 +181,7 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
+    @Slow
     void stalledReceiverBlocksNoOthersAndLosesNoUpdate() {
         feed.goLive(System.nanoTime());
         try (FeedReceiver receiver = new FeedReceiver(aeron, port)) {

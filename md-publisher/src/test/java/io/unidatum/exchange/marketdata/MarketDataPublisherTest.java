@@ -134,6 +134,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void givesTheSameBooksAndTickersAfterARestartWithAnImageAndKeptTrades() throws IOException {
         trade(100);
         cluster.takeSnapshot();
@@ -187,6 +188,7 @@ class MarketDataPublisherTest {
     }
 
     @Test
+    @Slow
     void letsOneOfTwoPublishersWriteToRedisAndSendsEachTradeOnceDuringATakeover() throws IOException {
         final List<Long> told = new CopyOnWriteArrayList<>();
         try (var pubSub = redis.client().connectPubSub();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.market.PriceLevels;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Random;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class MarketsPropertyTest {
     private static final int COMMANDS = 300;
 
@@ -110,11 +112,14 @@ class MarketsPropertyTest {
             final PublishedMarket market = markets.market(i);
             assertThat(market.sequence()).isEqualTo(engine.book(i).sequence());
             assertThat(market.status()).isEqualTo(engine.book(i).status());
-            assertThat(levels(market.bids()))
-                    .containsExactlyEntriesOf(engine.book(i).bids());
-            assertThat(levels(market.asks()))
-                    .containsExactlyEntriesOf(engine.book(i).asks());
+            assertSameLevels(market.bids(), engine.book(i).bids());
+            assertSameLevels(market.asks(), engine.book(i).asks());
         }
+    }
+
+    /** Compares lists, because AssertJ's ordered comparison of maps is too slow to run after every command. */
+    private static void assertSameLevels(final PriceLevels side, final Map<Long, Level> expected) {
+        assertThat(List.copyOf(levels(side).entrySet())).isEqualTo(List.copyOf(expected.entrySet()));
     }
 
     static Map<Long, Level> levels(final PriceLevels side) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class RedisStoreTest implements PublishedMarketListener {
     private static final String SYMBOL = "DEC/USD";
     private static final String PASSWORD = "not-a-secret";
@@ -282,7 +283,6 @@ class RedisStoreTest implements PublishedMarketListener {
     }
 
     @Test
-    @Slow
     void rewritesManyMarketsInSlicesAndKeepsThemRestorableMeanwhile() {
         for (int id = 2; id <= 20; id++) {
             final TradeWindow window = markets.add(id, "M" + id).window();

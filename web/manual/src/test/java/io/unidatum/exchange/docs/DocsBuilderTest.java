@@ -84,7 +84,7 @@ class DocsBuilderTest {
         final Pattern address = Pattern.compile("(?:[ \"'`]/?docs/|exchange manual )([a-z][\\w./-]*\\w(?:#[\\w-]+)?)");
         final List<String> named = new ArrayList<>();
         for (final Path source : mainSources()) {
-            linesOfCode(source).flatMap(line -> address.matcher(line).results()).forEach(found -> {
+            codeAboutDocs(source).flatMap(line -> address.matcher(line).results()).forEach(found -> {
                 named.add(found.group(1));
                 assertThat(found.group())
                         .as("hosts have no repository: " + source)
@@ -197,8 +197,11 @@ class DocsBuilderTest {
     }
 
     /** Skips comments, which are written for readers of the repository. */
-    private static Stream<String> linesOfCode(final Path source) throws IOException {
-        return Files.readAllLines(source).stream().filter(line -> !line.matches("\\s*(/?\\*|//).*"));
+    private static Stream<String> codeAboutDocs(final Path source) throws IOException {
+        // The plain search spares the regular expressions nearly all lines of the repository.
+        return Files.readAllLines(source).stream()
+                .filter(line -> line.contains("docs/") || line.contains("exchange manual "))
+                .filter(line -> !line.matches("\\s*(/?\\*|//).*"));
     }
 
     private static boolean isThere(final String from, final String link) {
