@@ -147,6 +147,11 @@ public record LocalDataFolder(Path root) {
     }
 
     private void requireEmpty() {
+        // Only the user can tell a restored folder from a production host's, which must not get test accounts.
+        if (Files.isDirectory(root.resolve("node-0"))) {
+            throw new UserError("DATA_DIR=" + root + " holds nodes that 'run' did not create, as after a restore: to "
+                    + "run them in development, create the empty file " + root.resolve(MARKER));
+        }
         try (Stream<Path> entries = Files.list(root)) {
             // Allow a secrets folder, because keys may have been generated in advance.
             if (entries.anyMatch(entry -> !entry.getFileName().toString().equals("secrets"))) {

@@ -32,6 +32,20 @@ class LocalDataFolderTest {
     }
 
     @Test
+    void shouldSayHowToRunRestoredNodes() throws Exception {
+        Files.createDirectory(temporary.resolve("node-0"));
+        final LocalDataFolder folder = new LocalDataFolder(temporary);
+
+        assertThatThrownBy(folder::create)
+                .isInstanceOf(UserError.class)
+                .hasMessageEndingWith("create the empty file " + temporary.resolve(".exchange-data"));
+        Files.createFile(temporary.resolve(".exchange-data"));
+        folder.create();
+
+        assertThat(folder.logs()).isDirectory();
+    }
+
+    @Test
     void shouldAllowOneLockHolderAtATime() throws Exception {
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
         folder.create();
