@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * The free space on the file system of a folder. Without enough of it, the processes would fail one by one, and might
@@ -12,6 +13,9 @@ import java.nio.file.Path;
 record FreeSpace(Path folder, long bytes) {
     private static final long MIB = 1L << 20;
     private static final long NEEDED_MIB = 1_024;
+
+    /** An exchange with little load can run on less than it needs, but it cannot start with less than this. */
+    private static final long MINIMUM_MIB = 128;
 
     /** Measures the space of a folder, which need not exist yet. */
     static FreeSpace of(final Path folder) {
@@ -29,15 +33,19 @@ record FreeSpace(Path folder, long bytes) {
     }
 
     /**
-     * Checks that there is enough space.
+     * Warns if there is not enough space.
      *
      * @param setting the setting that names the folder.
-     * @throws UserError if there is not.
+     * @throws UserError if the space does not even suffice for a start.
      */
-    void require(final String setting) {
+    void check(final String setting, final Consumer<String> console) {
+        final String advice =
+                setting + "=" + shortage() + ": make room, or set " + setting + " to a folder on another disk";
+        if (bytes < MINIMUM_MIB * MIB) {
+            throw new UserError(advice);
+        }
         if (!isEnough()) {
-            throw new UserError(
-                    setting + "=" + shortage() + ": make room, or set " + setting + " to a folder on another disk");
+            console.accept("Warning: " + advice);
         }
     }
 

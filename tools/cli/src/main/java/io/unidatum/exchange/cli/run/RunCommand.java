@@ -59,7 +59,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final RunConsole console = new RunConsole(out());
         final LocalDataFolder folder = new LocalDataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
-        FreeSpace.of(folder.root()).require("DATA_DIR");
+        FreeSpace.of(folder.root()).check("DATA_DIR", console::line);
         folder.create();
         if (source.isNewDeployment()) {
             SyntaxMigration.markAsNew(folder.root());

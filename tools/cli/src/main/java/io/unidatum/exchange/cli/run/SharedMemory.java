@@ -18,7 +18,7 @@ final class SharedMemory {
      * substitute, because its path may have accents, which Aeron cannot handle.
      *
      * @param isGiven whether the user has chosen the configured folder.
-     * @throws UserError if the user's choice is too small, or if both folders are.
+     * @throws UserError if the configured folder has to be used, and is too small for a start.
      */
     static Path folder(
             final FreeSpace configured,
@@ -30,7 +30,7 @@ final class SharedMemory {
                     + " instead, which can be slower.");
             return temporary.folder();
         }
-        configured.require(SETTING);
+        configured.check(SETTING, console);
         return configured.folder();
     }
 }

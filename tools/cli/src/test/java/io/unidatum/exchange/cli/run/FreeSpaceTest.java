@@ -5,16 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FreeSpaceTest {
+    private final List<String> console = new ArrayList<>();
+
     @Test
     void shouldSayWhatToChangeOnAFullDisk() {
-        assertThatThrownBy(() -> new FreeSpace(Path.of("/srv/data"), 5L << 20).require("DATA_DIR"))
+        assertThatThrownBy(() -> new FreeSpace(Path.of("/srv/data"), 5L << 20).check("DATA_DIR", console::add))
                 .isInstanceOf(UserError.class)
                 .hasMessage("DATA_DIR=/srv/data has 5 MiB free, and 'run' needs 1024: make room, or set DATA_DIR to a "
                         + "folder on another disk");
+    }
+
+    @Test
+    void shouldOnlyWarnOfASpaceThatSufficesForAStart() {
+        new FreeSpace(Path.of("/srv/data"), 1_024L << 20).check("DATA_DIR", console::add);
+        new FreeSpace(Path.of("/srv/data"), 128L << 20).check("DATA_DIR", console::add);
+
+        assertThat(console).singleElement().asString().startsWith("Warning: DATA_DIR=/srv/data has 128 MiB free");
     }
 
     @Test
