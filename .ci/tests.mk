@@ -12,31 +12,40 @@ override OPTIONS += $(if $(filter quick,$(TIER)),\
 # A lane tests its modules one after the other. Its number selects its range of ports: see the class FreePorts. The longest
 # lanes come first, so that all end at about the same time.
 override LANE_0 := tests/api
-override LANE_1 := tests/system
-override LANE_2 := ledger-adapter
-override LANE_3 := tests/cluster tools/simulator
-override LANE_4 := apps/%
+override LANE_1 := apps/%
+override LANE_2 := tests/cluster
+override LANE_3 := ledger-adapter
+override LANE_4 := edge-gateway tools/%
 override LANE_5 := libraries/% md-publisher
-override LANE_6 := edge-gateway tools/%
+override LANE_6 := tests/system
 override LANE_7 := %
 override LANES := 0 1 2 3 4 5 6 7
+
+# The tests of these modules only compute. They have no ports and no time limits, so they can use the CPU time that others
+# leave, even beside the target 'alone'.
+override LANE_idle := libraries/aeron-patch order-book sbe-schemas tools/simulator web/manual
 
 # Each module with tests in this tier belongs to the first lane that matches it.
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
 override LEFT := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
-$(foreach lane,$(LANES),\
+$(foreach lane,idle $(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))
 
-.PHONY: test test-slow quick alone style model $(LANES)
-test: $(LANES)
-test-slow: $(LANES) model
-quick: style $(LANES)
+.PHONY: test test-slow quick alone idle style model $(LANES)
+test: idle $(LANES)
+test-slow: idle $(LANES) model
+quick: style idle $(LANES)
 
-$(LANES):
-	@$(if $(MODULES_$@),.ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@)) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
+override lane = .ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@))
 
-# These tests would starve the lanes, so .ci/tier runs them beforehand: see the annotation UsesSharedExchange.
+$(LANES): | $(if $(filter quick,$(TIER)),,alone)
+	@$(if $(MODULES_$@),$(lane) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
+
+idle:
+	@$(if $(MODULES_$@),nice -n 19 $(lane) '-Dgroups=$(TAG)')
+
+# These tests would starve the lanes, so they run beforehand: see the annotation UsesSharedExchange.
 alone:
 	@.ci/lane alone $(OPTIONS) -pl tests/system '-Dgroups=$(TAG) & alone'
 
