@@ -1010,7 +1010,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC ${test.compiler} ${test.driver} ${test.http} ${test.jvm.args}</argLine>
+            <!-- With the default size of the metaspace, loading the classes causes several full collections. -->
+            <argLine>${aeron.jvm.opens} -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=128m ${test.compiler} ${test.driver} ${test.http} ${test.jvm.args}</argLine>
             <!-- One process for each module, so that its classes share their servers. -->
             <forkCount>1</forkCount>
             <!-- Left to itself the launcher takes the newest JDK: the suite tests the one that it runs on. -->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -12,6 +13,7 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
 /** Tests the removal of expired devices, which runs at every log-in. */
+@Slow
 class DeviceExpiryTest {
     private static final String DEVICES = """
             INSERT INTO device SELECT sha256(int4send(n)), 1, now() - n % 2 * interval '401 days'

@@ -210,6 +210,7 @@ class StateMachineModelTest {
 
     /** Random histories never open this many withdrawals. */
     @Test
+    @Slow
     void shouldCountOpenWithdrawalsAsTheModelDoes() {
         final ModelledExchange exchange = new ModelledExchange();
         for (int i = 0; i < 20; i++) {

@@ -52,8 +52,7 @@ public final class LoggedErrors implements BeforeEachCallback, AfterEachCallback
     private final class Collector extends AppenderBase<ILoggingEvent> {
         @Override
         protected void append(final ILoggingEvent event) {
-            if (event.getLevel().isGreaterOrEqual(Level.ERROR)
-                    && !isOfAnotherClass(ThreadOwner.current())) {
+            if (event.getLevel().isGreaterOrEqual(Level.ERROR) && !isOfAnotherClass(ThreadOwner.current())) {
                 errors.add(event.getFormattedMessage()
                         + (event.getThrowableProxy() == null
                                 ? ""

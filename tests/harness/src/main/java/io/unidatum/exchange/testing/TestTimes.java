@@ -57,7 +57,9 @@ public final class TestTimes implements TestExecutionListener {
                 .or(() -> findAnnotation(test.getJavaClass(), Timeout.class))
                 .ifPresent(timeout -> WaitUsage.of(
                                 "@Timeout of " + test.getJavaClass().getSimpleName() + "#" + test.getMethodName())
-                        .record(duration, Duration.of(timeout.value(), timeout.unit().toChronoUnit())));
+                        .record(
+                                duration,
+                                Duration.of(timeout.value(), timeout.unit().toChronoUnit())));
     }
 
     private void append(final String kind, final long value, final String name) {

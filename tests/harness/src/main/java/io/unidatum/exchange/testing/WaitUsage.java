@@ -59,6 +59,7 @@ final class WaitUsage {
     }
 
     private static boolean isWaitingCode(final String className) {
-        return className.startsWith("org.awaitility.") || WAITING_CODE.contains(className.split("\\$")[0]);
+        return className.startsWith("org.awaitility.")
+                || WAITING_CODE.contains(className.split("\\$")[0]);
     }
 }

@@ -51,7 +51,8 @@ class ThreadErrorsTest {
         server.setExecutor(request -> new Thread(request).start());
         server.createContext("/", call -> owner.complete(ThreadOwner.current()));
         server.start();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort())) {
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort())) {
             socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(owner.get(1, TimeUnit.MINUTES)).isSameAs(ThreadOwner.current());

@@ -125,7 +125,9 @@ final class EveryOperation {
                 .path("withdrawal_id")
                 .asText();
         // The withdrawal goes to the account's own address, so it also appears as a deposit.
-        await("the deposit").atMost(SOON).until(() -> exchange.trader(ACCOUNT)
+        await("the deposit")
+                .atMost(SOON)
+                .until(() -> exchange.trader(ACCOUNT)
                                 .get("/api/v1/account/deposits")
                                 .body()
                                 .path("deposits")
@@ -135,7 +137,9 @@ final class EveryOperation {
         ask("GET", withdrawals, "", null);
         ask("GET", withdrawals + "/{id}", "", null, id);
         ask(1001, "GET", "/api/v1/settlement/trades/{trade_id}", "", null, tradeId);
-        await("a statement").atMost(SOON).until(() -> exchange.trader(ACCOUNT).get("/api/v1/proof").status() == 200);
+        await("a statement")
+                .atMost(SOON)
+                .until(() -> exchange.trader(ACCOUNT).get("/api/v1/proof").status() == 200);
         ask("GET", "/api/v1/proof", "", null);
         ask("GET", "/api/v1/proof", "?number=1", null);
         ask("GET", "/api/v1/account/proof", "", null);

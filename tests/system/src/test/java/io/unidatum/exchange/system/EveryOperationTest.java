@@ -24,11 +24,15 @@ class EveryOperationTest {
         final RestResponse buy = buyer.place(Trader.limit("DEC/BTC", "buy", "1", "0.0017"));
         assertThat(buy.text("status")).as(buy.toString()).isEqualTo("filled");
         final String tradeId = buy.body().at("/fills/0/trade_id").asText();
-        await("the trade is settled").atMost(SOON).until(() -> buyer.get("/api/v1/settlement/trades/" + tradeId).status() == 200);
+        await("the trade is settled")
+                .atMost(SOON)
+                .until(() -> buyer.get("/api/v1/settlement/trades/" + tradeId).status() == 200);
 
         assertThat(new EveryOperation(exchange).ask(tradeId)).isEmpty();
         // Wait for the withdrawal to end, so that its ledger entries do not appear during the next test class.
         final LedgerQueries database = new LedgerQueries(exchange);
-        await("the withdrawal has ended").atMost(SOON).until(() -> database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0);
+        await("the withdrawal has ended")
+                .atMost(SOON)
+                .until(() -> database.number("SELECT count(*) FROM withdrawals WHERE state = 1") == 0);
     }
 }

@@ -54,9 +54,9 @@ class HealthTest {
         exchange.processes().freeze(marketData, true);
         try {
             majority.begin();
-            await("health says that orders are not accepted").atMost(TIMEOUT).until(() -> !exchange.health()
-                    .path("accepting_orders")
-                    .asBoolean(true));
+            await("health says that orders are not accepted")
+                    .atMost(TIMEOUT)
+                    .until(() -> !exchange.health().path("accepting_orders").asBoolean(true));
             // At first, orders wait for a new leader and fail with 504 (in doubt). Later ones fail with 503.
             await("orders are refused with 503").atMost(TIMEOUT).until(() -> {
                 final RestResponse answer = order();
@@ -86,13 +86,15 @@ class HealthTest {
         final Kill kill = new Kill(exchange, "watched", List.copyOf(processes));
         kill.begin();
         try {
-            await("/health names " + componentByProcess.values()).atMost(TIMEOUT).until(() -> {
-                final JsonNode health = exchange.health();
-                return !"healthy".equals(health.path("status").asText("healthy"))
-                        && componentByProcess.values().stream()
-                                .noneMatch(component ->
-                                        isUp(health.path("components").path(component)));
-            });
+            await("/health names " + componentByProcess.values())
+                    .atMost(TIMEOUT)
+                    .until(() -> {
+                        final JsonNode health = exchange.health();
+                        return !"healthy".equals(health.path("status").asText("healthy"))
+                                && componentByProcess.values().stream()
+                                        .noneMatch(component ->
+                                                isUp(health.path("components").path(component)));
+                    });
         } catch (final IllegalStateException ex) {
             throw new AssertionError(ex.getMessage() + ", but says " + exchange.health(), ex);
         } finally {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the backup commands with real pgBackRest. The tests share one history, and leave it fit for the next. */
 @Needs({Tool.PGBACKREST, Tool.POSTGRESQL})
 @Timeout(300)
+@Slow
 class PairedBackupsTest {
     private static final String NEW_BASE = "--backup-base-interval-s=1";
     private static final String WAITING_WAL =
@@ -147,7 +148,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     void shouldReportADifferenceInARehearsedDump() throws Exception {
         exchange.postgres.execute(
                 "exchange",
@@ -164,7 +164,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     void shouldRecoverToTheEndToATimeAndToARestorePoint() throws Exception {
         // pgBackRest records the end of a base backup in whole seconds, and the time must be after that.
         final long second = Instant.now().getEpochSecond();
@@ -193,7 +192,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     void shouldBoundTheWalWhileTheBackupMachineIsAwayAndThenTakeANewBase() throws Exception {
         exchange.postgres.stopRepository();
         final int before = exchange.backups().size();
@@ -214,7 +212,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     void shouldKeepTheRehearsedAndTheNewestPairRestorableWhenSpaceRunsOut() throws Exception {
         final Path rehearsed = exchange.backUp();
         rehearse(0);
@@ -232,7 +229,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     void shouldPairWithAnExternalBaseBackupAndExpireThoseThatNoPairNeeds() throws Exception {
         final Path bases = exchange.postgres.backupFolder().resolve("postgres/backup/exchange");
         final Process full = new ProcessBuilder(
@@ -254,7 +250,6 @@ class PairedBackupsTest {
     }
 
     @Test
-    @Slow
     @Needs(Tool.RESTIC)
     void shouldRestoreOnANewMachineFromTheOffSiteCopyAndItsPasswordAlone() throws Exception {
         final Path password = Files.writeString(folder.resolve("password"), "a password");

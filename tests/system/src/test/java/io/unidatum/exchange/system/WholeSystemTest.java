@@ -147,7 +147,9 @@ class WholeSystemTest {
         final long sequence = new LedgerQueries(exchange).sequence();
         final ChainLoad load = new ChainLoad(exchange, node, 2);
         load.call();
-        await("the chain has the deposits").atMost(SOON).until(() -> load.onChain().size() == 2);
+        await("the chain has the deposits")
+                .atMost(SOON)
+                .until(() -> load.onChain().size() == 2);
         final Verdict verdict = new Verdict();
         new ChainJudge(exchange, node, SOON).judge(load, sequence, verdict);
         assertThat(verdict.violations()).isEmpty();

@@ -84,15 +84,17 @@ class DocsBuilderTest {
         final Pattern address = Pattern.compile("(?:[ \"'`]/?docs/|exchange manual )([a-z][\\w./-]*\\w(?:#[\\w-]+)?)");
         final List<String> named = new ArrayList<>();
         for (final Path source : mainSources()) {
-            codeAboutDocs(source).flatMap(line -> address.matcher(line).results()).forEach(found -> {
-                named.add(found.group(1));
-                assertThat(found.group())
-                        .as("hosts have no repository: " + source)
-                        .doesNotEndWith(".md");
-                assertThat(isThere("", Links.toHtml(found.group(1))))
-                        .as(source + ": " + found.group())
-                        .isTrue();
-            });
+            codeAboutDocs(source)
+                    .flatMap(line -> address.matcher(line).results())
+                    .forEach(found -> {
+                        named.add(found.group(1));
+                        assertThat(found.group())
+                                .as("hosts have no repository: " + source)
+                                .doesNotEndWith(".md");
+                        assertThat(isThere("", Links.toHtml(found.group(1))))
+                                .as(source + ": " + found.group())
+                                .isTrue();
+                    });
         }
         assertThat(named).hasSizeGreaterThan(20);
     }

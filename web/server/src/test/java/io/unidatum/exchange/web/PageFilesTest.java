@@ -3,6 +3,7 @@ package io.unidatum.exchange.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.Slow;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,6 +117,7 @@ class PageFilesTest {
     }
 
     @Test
+    @Slow
     void shouldShareFilesOnlyBetweenEqualBrands() {
         final Brand named = new Brand();
         named.name = Brand.Name.of("Kauri");

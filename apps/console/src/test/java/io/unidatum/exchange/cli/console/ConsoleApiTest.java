@@ -13,6 +13,7 @@ import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -125,6 +126,7 @@ class ConsoleApiTest {
     }
 
     @Test
+    @Slow
     void shouldCloseAnAccountWithDustAndFlagMoneyThatReachesIt() throws Exception {
         final Operator kim = Operator.enrol("kim", Role.SUPPORT, Role.TREASURY);
         final Operator lee = Operator.enrol("lee", Role.SUPPORT);

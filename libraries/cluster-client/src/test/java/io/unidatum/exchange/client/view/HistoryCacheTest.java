@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Compares a view that has a small cache with one that never evicts, under random commands of every kind. */
+@Slow
 class HistoryCacheTest {
     private static final long BUDGET = 8_000;
 
@@ -33,7 +34,6 @@ class HistoryCacheTest {
     }
 
     @Test
-    @Slow
     void shouldHoldNoMoreThanTheEngineWithoutABudget() {
         Property.tries(10).check(seeds(), seed -> {
             final ExchangeView view = new ExchangeView(0);

@@ -54,7 +54,9 @@ final class PrivateQuestions {
         final Deadline deadline = Deadline.after(DEADLINE);
         final int wanted = responses + count;
         while (responses < wanted) {
-            assertThat(deadline.hasPassed()).as("the gateway only ever says 503").isFalse();
+            assertThat(deadline.hasPassed())
+                    .as("the gateway only ever says 503")
+                    .isFalse();
             final Placed order = trading.any(random);
             isComplete |= !rest.get("/health").json().at("/components/gateway").has("problem");
             switch (random.nextInt(6)) {

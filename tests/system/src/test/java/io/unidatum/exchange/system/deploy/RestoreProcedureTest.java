@@ -3,6 +3,7 @@ package io.unidatum.exchange.system.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class RestoreProcedureTest {
     }
 
     @Test
+    @Slow
     void shouldNameTheLossesOfEveryRestoreThatWasGivenUp() throws Exception {
         restore(Map.of("FAIL_AT", "settlement"));
         final Path first = unfinishedRecord();

@@ -25,10 +25,9 @@ public final class LiveJudge {
      * @throws IllegalStateException on timeout.
      */
     public void awaitLive(final String after) {
-        Await.until(
-                "every gateway receives live frames after " + after,
-                timeout,
-                () -> IntStream.range(0, exchange.copies("GATEWAYS")).allMatch(this::isLive));
+        Await.until("every gateway receives live frames after " + after, timeout, () -> IntStream.range(
+                        0, exchange.copies("GATEWAYS"))
+                .allMatch(this::isLive));
         returns++;
     }
 
@@ -38,6 +37,8 @@ public final class LiveJudge {
     }
 
     private boolean isLive(final int gateway) {
-        return exchange.health(gateway).at("/components/gateway/read_model/live").asBoolean();
+        return exchange.health(gateway)
+                .at("/components/gateway/read_model/live")
+                .asBoolean();
     }
 }

@@ -211,6 +211,7 @@ class PromoteCommandTest {
 
     @Test
     @Order(11)
+    @Slow
     void shouldNotAssumeThatASiteIsOffWhileItRenewsItsLease() throws Exception {
         lease.close();
         sites.first.abort(0);

@@ -175,7 +175,8 @@ final class TwoSites implements AutoCloseable {
     private void writeLedger() throws IOException, SQLException {
         PreparedData.copyTo(folder.resolve("postgres"));
         try (EmbeddedPostgres primary = startPostgres();
-                Connection connection = primary.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
+                Connection connection =
+                        primary.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
             final LedgerAdapter ledger = exchange.launchLedger(ctx -> {
                 ctx.postgres.port = primary.getPort();
                 ctx.postgres.database = PreparedData.TEMPLATE;
