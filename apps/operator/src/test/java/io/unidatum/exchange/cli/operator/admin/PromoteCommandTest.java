@@ -211,7 +211,6 @@ class PromoteCommandTest {
 
     @Test
     @Order(11)
-    @Slow
     void shouldNotAssumeThatASiteIsOffWhileItRenewsItsLease() throws Exception {
         lease.close();
         sites.first.abort(0);
