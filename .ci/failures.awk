@@ -5,6 +5,13 @@ BEGIN { MAX_FAILURES = 20; MAX_LINES = 60 }
 
 function repeat(test) { print "To repeat: make -f Makefile.exchange test-class CLASS=" test seed }
 
+# The methods of such a class build on each other, so one cannot run alone.
+function is_ordered(file) {
+    gsub(/\./, "/", file)
+    file = "src/test/java/" file ".java"
+    return system("grep -qs TestMethodOrder */" file " */*/" file) == 0
+}
+
 function end_trace() {
     if (lines > MAX_LINES) print "\t... the rest is in " FILENAME
     if (selector != "") repeat(selector)
@@ -25,7 +32,8 @@ function end_trace() {
     if (match(name, /^[a-z0-9_.]+\.[A-Z][A-Za-z0-9_]*/)) {
         selector = substr(name, 1, RLENGTH)
         rest = substr(name, RLENGTH + 1)
-        if (match(rest, /\.[a-z][A-Za-z0-9_]*/)) selector = selector "#" substr(rest, RSTART + 1, RLENGTH - 1)
+        if (!is_ordered(selector) && match(rest, /\.[a-z][A-Za-z0-9_]*/))
+            selector = selector "#" substr(rest, RSTART + 1, RLENGTH - 1)
     }
     next
 }

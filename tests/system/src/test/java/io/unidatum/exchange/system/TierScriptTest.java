@@ -60,7 +60,7 @@ class TierScriptTest {
         assertThat(lines.get(1)).matches(" +4 s  apps/vault +2 passed, 1 skipped");
         assertThat(lines.get(2)).isEqualTo("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         assertThat(lines.get(3)).startsWith("'test' passed after ");
-        assertThat(root.resolve("target/results/test/lane-4.log")).content().contains("Running io.example.VaultTest");
+        assertThat(root.resolve("target/results/test/lane-1.log")).content().contains("Running io.example.VaultTest");
     }
 
     @Test
