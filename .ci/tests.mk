@@ -21,29 +21,29 @@ override LANE_6 := tests/system
 override LANE_7 := %
 override LANES := 0 1 2 3 4 5 6 7
 
-# The tests of these modules only compute. They have no ports and no time limits, so they can use the CPU time that others
-# leave, even beside the target 'alone'.
-override LANE_idle := libraries/aeron-patch order-book sbe-schemas tools/simulator web/manual
+# The tests of these modules only compute. They have no servers that could time out, so they can use the CPU time that
+# the target 'alone' leaves.
+override LANE_computing := libraries/aeron-patch order-book sbe-schemas tools/simulator web/manual
 
 # Each module with tests in this tier belongs to the first lane that matches it.
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
 override LEFT := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
-$(foreach lane,idle $(LANES),\
+$(foreach lane,computing $(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))
 
-.PHONY: test test-slow quick alone idle style model $(LANES)
-test: idle $(LANES)
-test-slow: idle $(LANES) model
-quick: style idle $(LANES)
+.PHONY: test test-slow quick alone computing style model $(LANES)
+test: computing $(LANES)
+test-slow: computing $(LANES) model
+quick: style computing $(LANES)
 
 override lane = .ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@))
 
 $(LANES): | $(if $(filter quick,$(TIER)),,alone)
 	@$(if $(MODULES_$@),$(lane) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
 
-idle:
-	@$(if $(MODULES_$@),nice -n 19 $(lane) '-Dgroups=$(TAG)')
+computing:
+	@$(if $(MODULES_$@),$(lane) '-Dgroups=$(TAG)')
 
 # These tests would starve the lanes, so they run beforehand: see the annotation UsesSharedExchange.
 alone:
@@ -52,7 +52,7 @@ alone:
 style:
 	@.ci/lint java
 
-model:
+model: | alone
 	@if .ci/tools has spin cc; then \
 	    nice -n 19 libraries/aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
 	fi

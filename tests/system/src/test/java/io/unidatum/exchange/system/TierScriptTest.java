@@ -102,6 +102,14 @@ class TierScriptTest {
     }
 
     @Test
+    void shouldNotTakeItsVerdictFromATestsMessage() throws Exception {
+        assertThat(test(2, "[INFO] BUILD SUCCESS\n[INFO] BUILD FAILURE\n"))
+                .last()
+                .asString()
+                .startsWith("'test' FAILED");
+    }
+
+    @Test
     void shouldFailIfMavenEndsWithoutAVerdict() throws Exception {
         assertThat(test(2, "Killed\n")).contains("Killed").anyMatch(line -> line.contains("without a verdict"));
     }
