@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.sbe.common.Side;
@@ -21,12 +22,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the smallest backup and restore. Every segment is hashed whole, so further members and snapshots are left to
- * {@link BackupTest}.
+ * Tests the smallest encrypted backup and restore. Every segment is hashed whole, so further members and snapshots are
+ * left to {@link BackupTest}.
  */
 @Timeout(120)
 class SingleNodeBackupTest {
     private static final long ONE = 100_000_000L;
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
 
     @RegisterExtension
     final LoggedErrors errors = new LoggedErrors();
@@ -43,11 +45,13 @@ class SingleNodeBackupTest {
             cluster.awaitSameJournals();
             final List<TestJournal.Frame> kept = cluster.journal(0);
             final String driver = cluster.clientAeronDirectoryName() + "-backup";
-            final Path backup = new NodeBackup(cluster.members(), directory, driver, "127.0.0.1", () -> false).take();
+            final Path backup = new NodeBackup(cluster.members(), directory, driver, "127.0.0.1", () -> false)
+                    .encryptWith(CIPHER)
+                    .take();
             cluster.stopAll();
             IoUtil.delete(cluster.dataDir(0).toFile(), false);
 
-            new BackupRestore(backup).restore(cluster.dataDir(0));
+            new BackupRestore(backup, CIPHER).restore(cluster.dataDir(0));
             cluster.startAll();
 
             cluster.awaitLeader();

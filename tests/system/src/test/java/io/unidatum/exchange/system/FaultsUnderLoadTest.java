@@ -54,7 +54,7 @@ class FaultsUnderLoadTest {
         }
     }
 
-    /** The next test kills the leader too, and also checks custody and the reconciliation afterwards. */
+    /** The slow test below kills the leader too, and also checks custody and the reconciliation afterwards. */
     @Test
     void shouldLoseAndDuplicateNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** Checks that {@code /health} reports a failed process until it is running again. */
@@ -95,7 +96,7 @@ class HealthTest {
                                         .noneMatch(component ->
                                                 isUp(health.path("components").path(component)));
                     });
-        } catch (final IllegalStateException ex) {
+        } catch (final ConditionTimeoutException ex) {
             throw new AssertionError(ex.getMessage() + ", but says " + exchange.health(), ex);
         } finally {
             kill.heal();
