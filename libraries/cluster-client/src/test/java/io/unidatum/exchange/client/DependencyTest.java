@@ -5,10 +5,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 @AnalyzeClasses(packages = "io.unidatum.exchange.client", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 class DependencyTest {
     @ArchTest
     static final ArchRule THE_CLIENT_KNOWS_THE_PROTOCOL_AND_AERON_ALONE = classes()

@@ -10,8 +10,8 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 
 /**
- * Passes the {@link ThreadOwner} on to the request threads of the JDK's HTTP server. The server's dispatcher thread starts
- * them, and the JDK creates that thread without inheritance. The parent pom selects this provider.
+ * Passes the {@link ThreadOwner} on to the request threads of the JDK's HTTP server. The server's dispatcher thread
+ * starts them, and the JDK creates that thread without inheritance. The parent pom selects this provider.
  */
 public final class OwnedHttpServers extends HttpServerProvider {
     private final HttpServerProvider jdk;

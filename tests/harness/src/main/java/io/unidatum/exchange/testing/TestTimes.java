@@ -21,9 +21,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Appends rows to the file that {@code TEST_TIMES} names: the duration of each top-level test class and of the whole test
- * process in milliseconds, and the {@linkplain WaitUsage usage} of each wait in percent. {@code .ci/times} sorts them
- * for the report of a run.
+ * Appends rows to the file that {@code TEST_TIMES} names: the duration of each top-level test class and of the whole
+ * test process in milliseconds, and the {@linkplain WaitUsage usage} of each wait in percent. {@code .ci/times} sorts
+ * them for the report of a run.
  */
 public final class TestTimes implements TestExecutionListener {
     private final String file = System.getenv("TEST_TIMES");

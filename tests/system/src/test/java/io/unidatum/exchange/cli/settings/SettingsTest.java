@@ -118,6 +118,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseSecretsOnTheCommandLineWithoutPrintingThem() {
         final Result answer = execute(Map.of(), "gateway", "--postgres-password=geheim");
 
@@ -205,6 +206,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldLetADefaultFollowTheSettingThatItDependsOn() {
         final Result config = execute(Map.of("CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000"), "config");
 
@@ -251,6 +253,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldNotLetRunStartAnythingThatWouldRefuseItsSettings() {
         final Map<String, String> environment =
                 Map.of("DATA_DIR", folder.toString(), "CLUSTER_HEARTBEAT_TIMEOUT_MS", "5000", "MAIL_SERVER", "nowhere");
@@ -301,6 +304,7 @@ class SettingsTest {
     }
 
     @Test
+    @Slow
     void shouldNameACommandForEverySetting() {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
