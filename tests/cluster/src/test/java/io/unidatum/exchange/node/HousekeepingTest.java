@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,10 +35,6 @@ class HousekeepingTest {
     private static final long MIB = 1024 * 1024;
     private static final int SEGMENT = (int) (16 * MIB);
     private static final long LIMIT = 128 * MIB;
-
-    /** A limit that is reached sooner, and under which trimming one segment still frees enough. */
-    private static final long SMALL_LIMIT = 64 * MIB;
-
     private static final long SNAPSHOT_LOG_BYTES = 2 * MIB;
 
     @RegisterExtension
@@ -45,13 +42,14 @@ class HousekeepingTest {
 
     private ExchangeTestCluster cluster;
 
-    private void launch(final long diskLimit) {
+    @BeforeEach
+    void launch() {
         cluster = ExchangeTestCluster.launch(3, ctx -> {
             ctx.archiveSegmentLength = SEGMENT;
             ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.snapshotLogBytes = SNAPSHOT_LOG_BYTES;
-            ctx.housekeeping.diskLimitBytes = diskLimit;
+            ctx.housekeeping.diskLimitBytes = LIMIT;
             ctx.housekeeping.inactiveTimeoutNs = TimeUnit.SECONDS.toNanos(3);
         });
         cluster.bootstrap(2);
@@ -68,7 +66,6 @@ class HousekeepingTest {
 
     @Test
     void shouldKeepTheDiskBoundedWhileConsumersAcknowledge() {
-        launch(LIMIT);
         long most = 0;
         try (JournalLoad load = new JournalLoad(cluster)) {
             while (leader().facts().journalPosition() < 9L * SEGMENT) {
@@ -103,21 +100,20 @@ class HousekeepingTest {
 
     @Test
     void shouldSuspendOrderEntryWhileAConsumerDoesNotAcknowledgeAndResumeByItself() {
-        launch(SMALL_LIMIT);
         final long resting;
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             resting = accept(gateway, order(100)).orderId();
         }
         try (JournalLoad load = new JournalLoad(cluster)) {
             // The load is limited in bytes, because its duration depends on the machine.
-            while (!isOrderEntrySuspended() && leader().facts().journalPosition() < SMALL_LIMIT) {
+            while (!isOrderEntrySuspended() && leader().facts().journalPosition() < LIMIT) {
                 load.quote();
             }
             await("order entry to be suspended", this::isOrderEntrySuspended);
             try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
                 assertThat(gateway.send(order(101)).reason()).isEqualTo(RejectReason.ORDER_ENTRY_SUSPENDED);
                 accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT + 1, resting));
-                assertThat(leader().housekeepingFacts().diskUsedBytes()).isGreaterThan(SMALL_LIMIT * 8 / 10);
+                assertThat(leader().housekeepingFacts().diskUsedBytes()).isGreaterThan(LIMIT * 8 / 10);
                 assertThat(leader().housekeepingFacts().journalStart()).isZero();
 
                 load.acknowledge("ledger");
@@ -133,7 +129,6 @@ class HousekeepingTest {
 
     @Test
     void shouldReportThatAMemberCannotCatchUpAfterALongAbsence() {
-        launch(LIMIT);
         final int away = (cluster.awaitLeader() + 1) % cluster.size();
         cluster.stop(away);
         try (JournalLoad load = new JournalLoad(cluster)) {

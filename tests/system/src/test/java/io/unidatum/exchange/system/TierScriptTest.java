@@ -51,7 +51,7 @@ class TierScriptTest {
     void shouldPrintOneLineForEachModuleAndThenTheTotals() throws Exception {
         final List<String> lines = test(0, """
                 [INFO] Running io.example.VaultTest
-                [WARNING] Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: 0.7 s -- in io.example.VaultTest
+                [WARNING] Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: 0.7 s -- in VaultTest
                 [WARNING] Tests run: 3, Failures: 0, Errors: 0, Skipped: 1
                 [INFO] BUILD SUCCESS
                 """);
