@@ -11,11 +11,14 @@ import java.util.function.Consumer;
  * not even be able to log why.
  */
 record FreeSpace(Path folder, long bytes) {
+    /** A first start writes about 75 MiB, and the nodes suspend order entry when less than 256 MiB is left. */
+    static final long MINIMUM_DATA_MIB = 384;
+
+    /** An exchange with little load uses less than it needs in the end, but it cannot start with less than this. */
+    static final long MINIMUM_BUFFERS_MIB = 128;
+
     private static final long MIB = 1L << 20;
     private static final long NEEDED_MIB = 1_024;
-
-    /** An exchange with little load can run on less than it needs, but it cannot start with less than this. */
-    private static final long MINIMUM_MIB = 128;
 
     /** Measures the space of a folder, which need not exist yet. */
     static FreeSpace of(final Path folder) {
@@ -36,12 +39,12 @@ record FreeSpace(Path folder, long bytes) {
      * Warns if there is not enough space.
      *
      * @param setting the setting that names the folder.
-     * @throws UserError if the space does not even suffice for a start.
+     * @throws UserError if there is less than the minimum.
      */
-    void check(final String setting, final Consumer<String> console) {
+    void check(final String setting, final long minimumMib, final Consumer<String> console) {
         final String advice =
                 setting + "=" + shortage() + ": make room, or set " + setting + " to a folder on another disk";
-        if (bytes < MINIMUM_MIB * MIB) {
+        if (bytes < minimumMib * MIB) {
             throw new UserError(advice);
         }
         if (!isEnough()) {

@@ -59,7 +59,7 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final RunConsole console = new RunConsole(out());
         final LocalDataFolder folder = new LocalDataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
-        FreeSpace.of(folder.root()).check("DATA_DIR", console::line);
+        FreeSpace.of(folder.root()).check("DATA_DIR", FreeSpace.MINIMUM_DATA_MIB, console::line);
         folder.create();
         if (source.isNewDeployment()) {
             SyntaxMigration.markAsNew(folder.root());

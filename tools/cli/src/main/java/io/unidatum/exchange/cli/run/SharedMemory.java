@@ -30,7 +30,7 @@ final class SharedMemory {
                     + " instead, which can be slower.");
             return temporary.folder();
         }
-        configured.check(SETTING, console);
+        configured.check(SETTING, FreeSpace.MINIMUM_BUFFERS_MIB, console);
         return configured.folder();
     }
 }

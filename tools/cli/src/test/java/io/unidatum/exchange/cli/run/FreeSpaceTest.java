@@ -15,18 +15,18 @@ class FreeSpaceTest {
 
     @Test
     void shouldSayWhatToChangeOnAFullDisk() {
-        assertThatThrownBy(() -> new FreeSpace(Path.of("/srv/data"), 5L << 20).check("DATA_DIR", console::add))
+        assertThatThrownBy(() -> check(300))
                 .isInstanceOf(UserError.class)
-                .hasMessage("DATA_DIR=/srv/data has 5 MiB free, and 'run' needs 1024: make room, or set DATA_DIR to a "
-                        + "folder on another disk");
+                .hasMessage("DATA_DIR=/srv/data has 300 MiB free, and 'run' needs 1024: make room, or set DATA_DIR to "
+                        + "a folder on another disk");
     }
 
     @Test
     void shouldOnlyWarnOfASpaceThatSufficesForAStart() {
-        new FreeSpace(Path.of("/srv/data"), 1_024L << 20).check("DATA_DIR", console::add);
-        new FreeSpace(Path.of("/srv/data"), 128L << 20).check("DATA_DIR", console::add);
+        check(1_024);
+        check(384);
 
-        assertThat(console).singleElement().asString().startsWith("Warning: DATA_DIR=/srv/data has 128 MiB free");
+        assertThat(console).singleElement().asString().startsWith("Warning: DATA_DIR=/srv/data has 384 MiB free");
     }
 
     @Test
@@ -39,5 +39,9 @@ class FreeSpaceTest {
     @Test
     void shouldAcceptAFileSystemThatReportsNoSize() {
         assertThat(FreeSpace.of(Path.of("/proc")).isEnough()).isTrue();
+    }
+
+    private void check(final long freeMib) {
+        new FreeSpace(Path.of("/srv/data"), freeMib << 20).check("DATA_DIR", FreeSpace.MINIMUM_DATA_MIB, console::add);
     }
 }
