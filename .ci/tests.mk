@@ -14,10 +14,10 @@ override OPTIONS += $(if $(filter quick,$(TIER)),\
 override LANE_0 := tests/api
 override LANE_1 := apps/%
 override LANE_2 := tests/cluster
-override LANE_3 := edge-gateway tools/%
-override LANE_4 := libraries/% md-publisher
-override LANE_5 := ledger-adapter
-override LANE_6 := tests/system
+override LANE_3 := ledger-adapter
+override LANE_4 := edge-gateway tools/%
+override LANE_5 := tests/system
+override LANE_6 := libraries/% md-publisher
 override LANE_7 := %
 override LANES := 0 1 2 3 4 5 6 7
 
