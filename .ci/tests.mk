@@ -15,11 +15,10 @@ override LANE_0 := tests/api
 override LANE_1 := apps/%
 override LANE_2 := tests/cluster
 override LANE_3 := ledger-adapter
-override LANE_4 := edge-gateway tools/%
-override LANE_5 := tests/system
-override LANE_6 := libraries/% md-publisher
-override LANE_7 := %
-override LANES := 0 1 2 3 4 5 6 7
+override LANE_4 := libraries/% tests/system
+override LANE_5 := edge-gateway md-publisher trader-client web/%
+override LANE_6 := %
+override LANES := 0 1 2 3 4 5 6
 
 # The tests of these modules only compute. They have no servers that could time out, so they can use the CPU time that
 # the target 'alone' leaves.
