@@ -34,7 +34,9 @@ class Ed25519KeyTest {
             recording.dump(events);
         }
 
+        // The file also has the events of any other recording in this process.
         final List<String> synced = RecordingFile.readAllEvents(events).stream()
+                .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
                 .sorted(Comparator.comparing(RecordedEvent::getStartTime))
                 .map(event -> Path.of(event.getString("path")))
                 .filter(path -> path.startsWith(folder))
