@@ -25,8 +25,8 @@ override LANES := 0 1 2 3 4 5 6
 override LANE_computing := libraries/aeron-patch order-book sbe-schemas tools/simulator web/manual
 
 # Each module with tests in this tier belongs to the first lane that matches it.
-override MARKER := $(if $(filter test-slow,$(TIER)),@Slow,@Test)
-override LEFT := $(sort $(shell grep -rl $(MARKER) */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
+override MARKER := $(if $(filter test-slow,$(TIER)),@Slow|@ArchTag,@Test)
+override LEFT := $(sort $(shell grep -rlE '$(MARKER)' */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
 $(foreach lane,computing $(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))

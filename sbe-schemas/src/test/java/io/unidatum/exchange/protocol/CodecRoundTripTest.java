@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
+import io.unidatum.exchange.testing.Slow;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +33,6 @@ class CodecRoundTripTest {
         "order-entry", "events", "market-data", "snapshot", "session", "public-data"
     };
     private static final int OFFSET = 5;
-    private static final int ROUNDS = 20;
 
     /** A message as its schema declares it. */
     record Declared(String packageName, int schemaId, String name, int templateId) {
@@ -72,8 +72,19 @@ class CodecRoundTripTest {
     @ParameterizedTest
     @MethodSource("messages")
     void shouldDecodeTheEncodedValues(final Declared declared) throws Exception {
+        checkRoundTrips(declared, 2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("messages")
+    @Slow
+    void shouldDecodeManyEncodedValues(final Declared declared) throws Exception {
+        checkRoundTrips(declared, 20);
+    }
+
+    private static void checkRoundTrips(final Declared declared, final int rounds) throws Exception {
         final Random random = new Random(declared.templateId());
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
             random.nextBytes(buffer.byteArray());
             final MessageEncoderFlyweight encoder = declared.codec("Encoder", MessageEncoderFlyweight.class);

@@ -3,6 +3,7 @@ package io.unidatum.exchange.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,7 @@ class PasswordsTest {
     }
 
     @Test
+    @Slow
     void shouldCostWhatOwaspRecommends() {
         final Passwords passwords = new Passwords();
         final String hash = passwords.hash("correct horse battery");

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.runtime.IpNetworks;
 import io.unidatum.exchange.runtime.http.BoundedVertxClient;
 import io.unidatum.exchange.runtime.http.NotSentException;
+import io.unidatum.exchange.testing.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -161,6 +162,7 @@ class DeliveryClientTest {
     }
 
     @Test
+    @Slow
     void shouldTryTheNextAddress() throws DeliveryException {
         resolveTo(UNREACHABLE, PUBLIC);
 

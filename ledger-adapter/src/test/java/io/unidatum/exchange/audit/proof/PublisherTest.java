@@ -141,6 +141,7 @@ class PublisherTest {
     }
 
     @Test
+    @Slow
     void shouldListUnspentCoinsThoughAnotherNetworksNodeFails(@TempDir final Path folder) throws Exception {
         try (StatusServer noNode = StatusServer.launch("127.0.0.1", 0, "no-node", () -> Diagnosis.UP)) {
             final URI url = URI.create("http://127.0.0.1:" + noNode.port());

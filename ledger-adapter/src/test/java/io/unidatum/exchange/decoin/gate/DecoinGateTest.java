@@ -17,6 +17,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.testing.Rebinding;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.ThreadErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -105,6 +106,7 @@ class DecoinGateTest {
     }
 
     @Test
+    @Slow
     void shouldPostATransferOnceAtWhicheverStepItIsKilled() throws IOException {
         ThreadErrors.expect(SuddenDeath.class);
         for (final GateStep deadly : GateStep.values()) {

@@ -9,6 +9,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.keys.MasterSeed;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -70,6 +71,7 @@ class DecoinNodeClientTest {
     }
 
     @Test
+    @Slow
     void shouldFindTheHeightFromAnywhere() {
         for (int blocks = 0; blocks < 7; blocks++) {
             for (long near = 0; near < 9; near++) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * stall, a restart or an election.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class CancelOnDisconnectTest {
     private static final long ONE = 100_000_000L;
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
@@ -53,7 +54,6 @@ class CancelOnDisconnectTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    @Slow
     void shouldKeepOrdersWhenTheLeadersDiskStalls(final int lostSessions) {
         launch();
         placeOrder();
@@ -72,7 +72,6 @@ class CancelOnDisconnectTest {
 
     /** A restarted node closes all sessions when it becomes leader. */
     @Test
-    @Slow
     void shouldKeepOrdersWhenARestartedNodeLeads() {
         launch();
         placeOrder();

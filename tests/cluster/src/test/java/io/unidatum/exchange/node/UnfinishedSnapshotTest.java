@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the cluster's behaviour during an arbitrarily slow snapshot. */
 @Timeout(120)
+@Slow
 class UnfinishedSnapshotTest {
     private static final long ONE = 100_000_000L;
 
@@ -50,7 +51,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldTradeAndSurviveTheLossOfTheLeader() {
         launch(3);
         cluster.beginHeldSnapshot(0, 1, 2);
@@ -75,7 +75,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldTakeARequestedSnapshotAfterTheCurrentOne() {
         launch(1);
         cluster.beginHeldSnapshot(0);
@@ -94,7 +93,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldSkipASnapshotOnAMemberThatIsStillWritingTheLast() {
         launch(3);
         final int leader = cluster.awaitLeader();
@@ -114,7 +112,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldBeIgnoredByTrimmingAndBackups(@TempDir final Path backups) {
         final long complete = trimDuringTheThirdSnapshot();
 
@@ -146,7 +143,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldContinueAndDeleteTheRecordingIfTheSnapshotFails() {
         launch(1);
         cluster.beginHeldSnapshot(0);
@@ -164,7 +160,6 @@ class UnfinishedSnapshotTest {
     }
 
     @Test
-    @Slow
     void shouldCompleteTheSnapshotOfAClusterShutdown() throws InterruptedException {
         launch(3);
         cluster.awaitSameJournals();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and withdrawal must be recorded exactly once, and all nodes, PostgreSQL and the DeCoin chain must agree.
  */
 @UsesSharedExchange
+@Slow
 class FaultsUnderLoadTest {
     private static final int FIRST_ACCOUNT = 1031;
     private static final int FIRST_LEADER_KILL_ACCOUNT = 1041;
@@ -54,7 +55,6 @@ class FaultsUnderLoadTest {
         }
     }
 
-    /** The slow test below kills the leader too, and also checks custody and the reconciliation afterwards. */
     @Test
     void shouldLoseAndDuplicateNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =
@@ -62,12 +62,12 @@ class FaultsUnderLoadTest {
         try (DrillSession session = DrillSession.begin(exchange, settings, folder)) {
             session.inject(
                     new Kill(exchange, "leader", List.of(exchange.cluster().leader(TIMEOUT))), SHORTLY);
+            session.withCustody();
 
             assertThat(session.judge().violations()).isEmpty();
         }
     }
 
-    @Slow
     @Test
     void shouldLoseAndDuplicateNothingThatWasAcknowledged(@TempDir final Path folder) throws Exception {
         final LoadSettings settings =

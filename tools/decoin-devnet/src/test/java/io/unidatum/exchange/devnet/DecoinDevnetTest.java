@@ -104,6 +104,7 @@ class DecoinDevnetTest {
     }
 
     @Test
+    @Slow
     void shouldRefuseANonceThatIsConfirmedAlreadyAndAllowGaps() throws Exception {
         fund(ALICE, 1_000);
         final ObjectNode transfer = ALICE.transfer(BOB.address(), 1, 5);

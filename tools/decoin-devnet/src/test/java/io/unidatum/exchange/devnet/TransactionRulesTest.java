@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.testing.Slow;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class TransactionRulesTest {
     }
 
     @Test
+    @Slow
     void shouldSurviveAnyMutationOfABody() {
         final long seed = 20_261_122;
         final Random random = new Random(seed);

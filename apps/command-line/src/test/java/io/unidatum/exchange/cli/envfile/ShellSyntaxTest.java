@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.envfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ class ShellSyntaxTest {
     private Path folder;
 
     @Test
+    @Slow
     void shouldAgreeOnRandomFiles() throws Exception {
         final Random random = Seeds.random();
         final List<String> texts =

@@ -93,6 +93,7 @@ class ConsoleApiTest {
     }
 
     @Test
+    @Slow
     void shouldEndAWithdrawalOnceAndKeepTheOperatorsNameFromTheCustomer() throws Exception {
         final String failure = """
                 {"action": "end-withdrawal", "values": {"ID": "%d", "--failed": "true"}, "reason": "wrong IBAN"}""";
@@ -159,6 +160,7 @@ class ConsoleApiTest {
     }
 
     @Test
+    @Slow
     void shouldImportAnUploadedFileOnceItsTotalIsApproved(@TempDir final Path folder) throws Exception {
         final String rows = "account,amount,reference\n1002,60,Wire-A\n1002,60,Wire-B\n";
         final Path local = Files.writeString(folder.resolve("local.csv"), rows);

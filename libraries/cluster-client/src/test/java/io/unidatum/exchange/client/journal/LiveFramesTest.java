@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * lost or repeated event.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class LiveFramesTest {
     private final List<MemberEndpoints> members = MemberEndpoints.parse("127.0.0.1", FreePorts.basePort(1));
     private final TestFrames frames = new TestFrames();
@@ -71,7 +72,6 @@ class LiveFramesTest {
     }
 
     @Test
-    @Slow
     void shouldReplayFramesThatALeaderRecordedButNeverSent() {
         recordOnly(3);
 
@@ -81,7 +81,6 @@ class LiveFramesTest {
     }
 
     @Test
-    @Slow
     void shouldCloseAGapThatIsTooLargeToKeepFramesFor() {
         while (frames.point().position() < 2 * LiveFeed.MAX_GAP) {
             recordOnly(TestFrames.MAX_EVENTS);
@@ -95,7 +94,6 @@ class LiveFramesTest {
     }
 
     @Test
-    @Slow
     void shouldStopAtALiveFrameOfAnotherHistory() {
         final JournalPoint read = frames.point();
         final TestFrames other = new TestFrames(new JournalPoint(read.sequence(), read.position(), ~read.chainHash()));

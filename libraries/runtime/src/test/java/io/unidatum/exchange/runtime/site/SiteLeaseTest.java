@@ -144,6 +144,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldLearnOfTheRevocationFromStandbysThatHaveBecomeNodes() throws Exception {
         enrolled().close();
         revoke(STANDBYS);
@@ -199,6 +200,7 @@ class SiteLeaseTest {
     }
 
     @Test
+    @Slow
     void shouldNotMistakeASubsetOfTheStandbysForAMajority() throws Exception {
         silence(WITNESS);
 

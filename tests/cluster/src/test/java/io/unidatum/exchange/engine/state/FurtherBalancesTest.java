@@ -17,6 +17,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ class FurtherBalancesTest {
 
     /** A restored account keeps other assets in its cells than the original does, which must not show. */
     @Test
+    @Slow
     void shouldNotDependOnWhereBalancesAreKept() {
         Property.tries(3).check(seeds(), seed -> {
             final Random random = new Random(seed);

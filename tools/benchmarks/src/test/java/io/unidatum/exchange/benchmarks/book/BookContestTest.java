@@ -2,11 +2,13 @@ package io.unidatum.exchange.benchmarks.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses tiny flows to check that the benchmark runs and the engines agree. Speed is not measured. */
+@Slow
 class BookContestTest {
     private static final int MESSAGES = 20_000;
 

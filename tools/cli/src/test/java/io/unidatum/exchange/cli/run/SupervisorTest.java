@@ -43,7 +43,7 @@ class SupervisorTest {
 
     @Test
     void shouldStartAProcessAgainThatDied() {
-        supervisor.start(spec("worker", 1, "sleep 600", () -> true));
+        supervisor.start(spec("worker", 1, "exec sleep 600", () -> true));
         final ProcessIdentity first = pids.entries().get("worker");
 
         first.handle().orElseThrow().destroyForcibly();
@@ -127,8 +127,8 @@ class SupervisorTest {
         final PidFile list = PidFile.begin(gone.resolve("pids"));
         try (Supervisor listless =
                 new Supervisor(list, told::add, true, Duration.ofSeconds(1), Duration.ofSeconds(60))) {
-            listless.start(spec("one", 1, "sleep 600", () -> true));
-            listless.start(spec("two", 2, "sleep 600", () -> true));
+            listless.start(spec("one", 1, "exec sleep 600", () -> true));
+            listless.start(spec("two", 2, "exec sleep 600", () -> true));
             final ProcessIdentity first = list.entries().get("one");
             Files.delete(gone.resolve("pids"));
             Files.delete(gone);
@@ -146,7 +146,7 @@ class SupervisorTest {
 
     @Test
     void shouldReportAProcessThatIsNotReadyInTimeAndNameItsLog() {
-        supervisor.start(spec("slow", 1, "echo I am slow; sleep 600", () -> false));
+        supervisor.start(spec("slow", 1, "echo I am slow; exec sleep 600", () -> false));
 
         assertThatThrownBy(() -> supervisor.awaitReady("slow", () -> true))
                 .isInstanceOf(UserError.class)
@@ -156,7 +156,7 @@ class SupervisorTest {
 
     @Test
     void shouldAppendOutputToTheLog() {
-        supervisor.start(spec("talker", 1, "echo hello; echo trouble >&2; sleep 600", () -> true));
+        supervisor.start(spec("talker", 1, "echo hello; echo trouble >&2; exec sleep 600", () -> true));
 
         await().atMost(TIMEOUT)
                 .untilAsserted(

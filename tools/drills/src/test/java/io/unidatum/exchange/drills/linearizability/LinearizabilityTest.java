@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.linearizability;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ class LinearizabilityTest {
     }
 
     @Test
+    @Slow
     void shouldAgreeWithTryingEveryOrder() {
         Property.tries(4000).check(seeds(), seed -> {
             final List<Entry<Op>> entries = random(new Random(seed));

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the scripted fault cases and a few random searches. After a failure, the nodes' log is kept in the temporary
  * folder.
  */
+@Slow
 class ConsensusTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -35,7 +36,6 @@ class ConsensusTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    @Slow
     void shouldSurviveScriptedFaults(final Case scripted, final int members) throws Exception {
         assertThat(run(Names.of(scripted), members, 1, "")).doesNotContainKey("violation");
     }
@@ -46,7 +46,6 @@ class ConsensusTest {
      */
     @ParameterizedTest
     @MethodSource("cases")
-    @Slow
     void shouldLoseSafetyWithoutTheRule(final Case scripted, final int members) throws Exception {
         assertThat((String) run(Names.of(scripted), members, 1, Names.of(scripted.rule))
                         .get("violation"))
@@ -54,7 +53,6 @@ class ConsensusTest {
     }
 
     @Test
-    @Slow
     void shouldKeepExecutedEntriesOnlyThroughTheSecondDefenceWhenTheFirstFails() throws Exception {
         assertThat((String) run("flipped-term", 3, 1, "check-recording-log").get("violation"))
                 .contains("refuses to discard");
@@ -65,7 +63,6 @@ class ConsensusTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "3, 4", "5, 3", "5, 12"})
-    @Slow
     void shouldSurviveRandomFaults(final int members, final long seed) throws Exception {
         assertThat(run(Trial.SEARCH, members, seed, ""))
                 .doesNotContainKey("violation")
@@ -73,7 +70,6 @@ class ConsensusTest {
     }
 
     @Test
-    @Slow
     void shouldRepeatASearchRunExactlyInAnotherJvm() throws Exception {
         final Trial trial = new Trial(Trial.SEARCH, 3, 2, "");
         try (Worker worker = new Worker()) {

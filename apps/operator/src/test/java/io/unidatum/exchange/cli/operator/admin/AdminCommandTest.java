@@ -74,6 +74,7 @@ class AdminCommandTest {
     }
 
     @Test
+    @Slow
     void shouldBoundAndStopAccounts() {
         final String account = Long.toString(ACCOUNT);
         assertThat(admin(0, "account-limits", account, "--max-position", "5", "--instrument", "DEC/USD"))

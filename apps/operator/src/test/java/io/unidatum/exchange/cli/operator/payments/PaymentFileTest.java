@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generators;
 import io.unidatum.exchange.testing.property.Property;
 import java.nio.charset.Charset;
@@ -191,6 +192,7 @@ class PaymentFileTest {
     }
 
     @Test
+    @Slow
     void shouldFailOnlyWithACauseForADamagedFile() {
         Property.tries(300).check(inputs -> {
             final byte[] file = GERMAN.getBytes(StandardCharsets.UTF_8);
