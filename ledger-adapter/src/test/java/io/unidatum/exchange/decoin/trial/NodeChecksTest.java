@@ -7,7 +7,6 @@ import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.runtime.Finding;
 import io.unidatum.exchange.runtime.Finding.Verdict;
-import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the development node passes the same compatibility checks as a real one. */
-@Slow
 class NodeChecksTest {
     private final List<Finding> findings = new ArrayList<>();
     private DecoinDevnet node;

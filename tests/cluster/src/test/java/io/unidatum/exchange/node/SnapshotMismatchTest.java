@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that running nodes compare their snapshots. A status server stands in for the member that differs. */
 @Timeout(120)
-@Slow
 class SnapshotMismatchTest {
     @RegisterExtension
     final LoggedErrors errors = new LoggedErrors();
@@ -74,6 +73,7 @@ class SnapshotMismatchTest {
     }
 
     @Test
+    @Slow
     void shouldStillReportTheHashOfItsSnapshotAfterARestart() {
         final SnapshotFacts snapshot = takeSnapshot();
 

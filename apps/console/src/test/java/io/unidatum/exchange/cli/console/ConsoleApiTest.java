@@ -160,7 +160,6 @@ class ConsoleApiTest {
     }
 
     @Test
-    @Slow
     void shouldImportAnUploadedFileOnceItsTotalIsApproved(@TempDir final Path folder) throws Exception {
         final String rows = "account,amount,reference\n1002,60,Wire-A\n1002,60,Wire-B\n";
         final Path local = Files.writeString(folder.resolve("local.csv"), rows);

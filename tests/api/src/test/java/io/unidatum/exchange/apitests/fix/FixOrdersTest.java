@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
 
 /** Trades over FIX with an API key and TLS, and compares the execution reports with REST. */
-@Slow
 class FixOrdersTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(53);
@@ -103,6 +102,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldNotLetARequestOvertakeACancelThatNamesItsMarket() {
         for (int i = 0; i < 20; i++) {
             final String order = "overtaken" + i;
@@ -121,6 +121,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldIdentifyTheOffendingField() {
         trader.send("D", "11=b1|55=DEC53USD|54=1|40=2|38=3|44=90.123456");
         final Message rejected = trader.report("b1", '8');
@@ -151,6 +152,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldMassCancelOneSymbolAndAllSymbols() {
         trader.send("D", "11=c1|55=DEC53USD|54=1|40=2|38=1|44=80");
         trader.send("D", "11=c2|55=DEC53USD|54=1|40=2|38=1|44=81");
@@ -168,6 +170,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldCancelOnlyTheSpecifiedOrder() {
         trader.send("D", "11=f1|55=DEC53USD|54=1|40=2|38=1|44=70");
         final String id = FixTrader.text(trader.report("f1", '0'), 37);
@@ -195,6 +198,7 @@ class FixOrdersTest {
      * reason.
      */
     @Test
+    @Slow
     void shouldStateWhyALateStopDoesNotFill() {
         rest.as(53005).order("buy", "2", "60");
         rest.as(53004).order("sell", "1", "60");
@@ -204,6 +208,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldSellForAnAmountBeforeTheNextOrder() {
         trader.send("q", "11=s0|530=7");
         trader.await(message -> FixTrader.type(message).equals("r"));
@@ -226,6 +231,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldPlaceNothingTwice() {
         trader.send("D", "11=d1|55=DEC53USD|54=1|40=2|38=1|44=70");
         final String id = FixTrader.text(trader.report("d1", '0'), 37);
@@ -244,6 +250,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldCancelOneOrderOfAListWithTheOther() {
         trader.send(
                 "E",
@@ -283,6 +290,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldKeepAKeyWithinItsSpendingLimitOverEachProtocol() throws Exception {
         final long agent = SANDBOX.exchange().createApiKey(53005, true, true);
         SANDBOX.exchange().limitSpending(53005, agent, SpendingLimit.parse("USD", "10", "total"));
@@ -315,6 +323,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldReportAnEntryAndItsExitsUntilTheListEnds() {
         trader.send(
                 "E",
@@ -338,6 +347,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldMoveAPersistentStopAndCancelItWithItsList() {
         trader.send(
                 "E",
@@ -358,6 +368,7 @@ class FixOrdersTest {
     }
 
     @Test
+    @Slow
     void shouldTakeExitsOverRestAndListsOverTheSpotApi() {
         final RestClient buyer = rest.as(53007);
         final String entry = """

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Reads history from two gateways during trading, and compares it with the journal. */
-@Slow
 class HistoryOverRestTest {
     private static final ApiDescription API = new ApiDescription();
     private static final long NS_PER_MS = 1_000_000;
@@ -57,6 +56,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldHaveTheCandlesOfTheJournalAtEachGateway() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(2));
         final long lastMs = trades.get(trades.size() - 1).timeNs() / NS_PER_MS;
@@ -79,6 +79,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldNeitherLoseNorRepeatRowsBetweenPagesDuringTrading() {
         final List<String> trades = new ArrayList<>();
         final List<String> fills = new ArrayList<>();
@@ -126,6 +127,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldServeCompletePagesHoweverFarBehindTheLedgerIs() {
         books.awaitWritten(trade(7));
         books.stopLedger();
@@ -152,6 +154,7 @@ class HistoryOverRestTest {
     }
 
     @Test
+    @Slow
     void shouldFilterHistoryByPeriod() {
         final List<JournalTrades.Trade> trades = JournalTrades.read(exchange.cluster(), trade(4));
         final long fromMs = trades.get(trades.size() / 3).timeNs() / NS_PER_MS;

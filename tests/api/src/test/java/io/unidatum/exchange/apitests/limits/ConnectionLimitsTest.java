@@ -13,7 +13,6 @@ import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.sbe.session.LogonAcceptedDecoder;
 import io.unidatum.exchange.sbe.session.RejectCode;
-import io.unidatum.exchange.testing.Slow;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The limits on connections, over real sockets. Clients get their addresses from a proxy's headers. */
 @Timeout(120)
-@Slow
 class ConnectionLimitsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(76);

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Slow
 class ReplayCommandTest {
     private static final int MESSAGES = 2_000;
 
@@ -59,6 +58,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void eachRowMatchesTheModelWhenBookBeginsEmpty() throws IOException {
         new LobsterModel(2, false).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =

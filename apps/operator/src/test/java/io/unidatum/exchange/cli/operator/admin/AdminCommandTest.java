@@ -147,7 +147,6 @@ class AdminCommandTest {
     }
 
     @Test
-    @Slow
     void shouldKeepAFeeSchedule() {
         assertThat(admin(0, "fee-tier", "5", "-50", "400")).startsWith("Fee tier 5 is set: maker -0.005%, taker 0.04%");
         admin(0, "fee-tier", "6", "-0.01%", "0.03%");

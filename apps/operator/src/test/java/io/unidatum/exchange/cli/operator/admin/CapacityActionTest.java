@@ -11,7 +11,6 @@ import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.ComponentHealth;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.HeapHealth;
-import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,7 +28,6 @@ import picocli.CommandLine;
  * and reports their heap.
  */
 @Timeout(180)
-@Slow
 class CapacityActionTest {
     private final Map<String, String> environment = new HashMap<>();
     private volatile boolean isStarved;
