@@ -14,11 +14,10 @@ override OPTIONS += $(if $(filter quick,$(TIER)),\
 override LANE_0 := tests/api
 override LANE_1 := apps/%
 override LANE_2 := tests/cluster
-override LANE_3 := ledger-adapter
-override LANE_4 := libraries/% tests/system
-override LANE_5 := edge-gateway md-publisher trader-client web/%
-override LANE_6 := %
-override LANES := 0 1 2 3 4 5 6
+override LANE_3 := ledger-adapter edge-gateway md-publisher trader-client web/%
+override LANE_4 := libraries/% tests/%
+override LANE_5 := %
+override LANES := 0 1 2 3 4 5
 
 # The tests of these modules only compute. They have no servers that could time out, so they can use the CPU time that
 # the target 'alone' leaves.

@@ -8,7 +8,6 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.orders.PreviewMarket;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -23,6 +22,7 @@ import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderFlagsEncoder;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -57,7 +57,20 @@ import org.junit.jupiter.api.Test;
 class OrderRoundTripTest {
     private static final int TRIES = 200;
     private static final long ORDER_ID = 7;
-    private static final Instrument INSTRUMENT = PreviewMarket.INSTRUMENT;
+    private static final Instrument INSTRUMENT = new Instrument(
+            1,
+            "DEC/USD",
+            1,
+            2,
+            "DEC",
+            "USD",
+            Decimal8.parse("0.01"),
+            Decimal8.parse("0.01"),
+            Decimal8.parse("1000000"),
+            100_000,
+            InstrumentStatus.OPEN,
+            0,
+            Instrument.CollarRules.NONE);
     private static final Set<String> LIST = Set.of("listId", "listType", "listSize", "clientListId");
 
     private final UnsafeBuffer first = new UnsafeBuffer(new byte[512]);
