@@ -30,27 +30,35 @@ $(foreach lane,computing $(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))
 
-.PHONY: test test-slow quick alone computing style model $(LANES)
-test: computing $(LANES)
-test-slow: computing $(LANES) model
+.PHONY: test test-slow quick prepare alone computing style model $(LANES)
+test test-slow: prepare $(LANES) $(if $(filter test-slow,$(TIER)),model) computing alone
 quick: style computing $(LANES)
 
 override lane = .ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@))
 
-$(LANES): | $(if $(filter quick,$(TIER)),,alone)
+$(LANES):
 	@$(if $(MODULES_$@),$(lane) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
 
 computing:
 	@$(if $(MODULES_$@),$(lane) '-Dgroups=$(TAG)')
 
-# These tests would starve the lanes, so they run beforehand: see the annotation UsesSharedExchange.
-alone:
+# Prepares the distribution for the tests' JDK. This keeps only one core busy, so it runs beside the first lanes. If it
+# fails, the tests of 'alone' repeat it and report the cause.
+prepare:
+	@java=$$(readlink -f "$$(command -v java)"); \
+	JAVA_HOME=$${JAVA_HOME:-$${java%/bin/java}} tools/cli/target/exchange/bin/exchange prepare >/dev/null 2>&1 || true
+
+# Some tests of these lanes read the distribution, which must not change meanwhile.
+4 5: | $(if $(filter quick,$(TIER)),,prepare)
+
+# These tests would starve the lanes, so they run afterwards: see the annotation UsesSharedExchange.
+alone: | $(LANES)
 	@.ci/lane alone $(OPTIONS) -pl tests/system '-Dgroups=$(TAG) & alone'
 
 style:
 	@.ci/lint java
 
-model: | alone
+model:
 	@if .ci/tools has spin cc; then \
 	    nice -n 19 libraries/aeron-patch/src/test/spin/check >target/model.txt 2>&1 || { cat target/model.txt; exit 1; }; \
 	fi

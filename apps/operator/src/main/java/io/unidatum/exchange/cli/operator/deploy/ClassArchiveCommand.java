@@ -48,8 +48,8 @@ public final class ClassArchiveCommand implements Callable<Integer>, NeedsAllCom
     private static final Duration LOAD = Duration.ofSeconds(15);
     private static final long POLL_MS = 50;
     private static final String HOST = "127.0.0.1";
-    /** The start of the port range for training, which lies below the operating system's ephemeral ports. */
-    private static final int FIRST_PORT = 12_000;
+    /** The ports for training lie above those of tests that may run meanwhile, and below the ephemeral ports. */
+    private static final int FIRST_PORT = 29_500;
 
     private static final int LAST_PORT = 32_000;
     private static final int OTHER_PORTS = 8;
