@@ -154,7 +154,7 @@ components:
             id: *id
             account: {type: string, description: "Development mode only: a test account"}
             idempotency_key: &idempotencyKey {type: string, maxLength: 64, description: "A repeated message with the same key is executed only once if it is sent within 14 s"}
-            timestamp: &timestamp {type: integer, format: int64, description: "When the message was sent, in milliseconds since 1970. An order expires 10 s later. A cancel that arrives later than that spares newer orders. Send it only if welcome has timestamp_window_ms"}
+            timestamp: &timestamp {type: integer, format: int64, description: "When the message was sent, in milliseconds since 1970. An order expires 10 s later. A cancel spares the orders of other connections that were accepted more than 40 s later. Send it only if welcome has timestamp_window_ms"}
             order: {$ref: "./openapi.yaml#/components/schemas/NewOrder"}
     PlaceOco:
       summary: Place two orders of which one cancels the other

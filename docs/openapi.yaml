@@ -1880,7 +1880,7 @@ components:
       properties:
         account: {type: string}
         cancelled_orders: {type: integer, format: int64}
-        spared_orders: {type: integer, format: int64, description: "Present if the request was late, and left open orders that were placed after its time. It counts up to 100 of them for each account"}
+        spared_orders: {type: integer, format: int64, description: "Present if the request has left orders open, because they were accepted more than 40 s after its time. It counts up to 100 of them for each account"}
         sequence: {type: integer, format: int64}
     Quotes:
       type: object

@@ -72,7 +72,7 @@ install_old_build() {
 check_upgraded_exchange() {
     check upgraded '^old: \.$' services_of_old_image
     check upgraded '^synchronous' eventually standby_state
-    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 12
+    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 13
     check upgraded '"status":"filled"' order 1002 buy
     crash accounts
     crash md-publisher

@@ -93,7 +93,7 @@ export class Request {
   }
 
   prepareRetry(): void {
-    // With its first time, a late cancel spares the orders that were placed after it.
+    // With its first time, a late cancel spares the orders that were placed after its cut-off.
     if (!this.effect.isCancel) this.stamped = new Moment();
   }
 

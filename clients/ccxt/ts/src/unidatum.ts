@@ -388,11 +388,11 @@ export default class unidatum extends Exchange {
      * @name unidatum#fetchMarkets
      * @description retrieves data on all markets of the exchange
      * @param {object} [params] extra parameters specific to the exchange API endpoint
-     * @param {boolean} [params.delisted] true to include the delisted markets, whose history remains
+     * @param {boolean} [params.delisted] false to leave out the delisted markets, which are inactive but keep their history
      * @returns {object[]} an array of objects representing market data
      */
     async fetchMarkets (params = {}): Promise<Market[]> {
-        const response = await this.publicGetApiV1MarketSymbols (params);
+        const response = await this.publicGetApiV1MarketSymbols (this.extend ({ 'delisted': true }, params));
         return this.parseMarkets (this.safeList (response, 'symbols', []));
     }
 

@@ -84,7 +84,7 @@ class Request:
         self._in_doubt, self._attempts = False, 0
 
     def prepare_retry(self) -> None:
-        # With its first time, a late cancel spares the orders that were placed after it.
+        # With its first time, a late cancel spares the orders that were placed after its cut-off.
         if not self.effect.is_cancel:
             self.stamped = Moment()
 

@@ -200,7 +200,7 @@ export default class unidatum extends unidatumRest {
      */
     async watchTickers (symbols: Strings = undefined, params = {}): Promise<Tickers> {
         await this.loadMarkets ();
-        symbols = this.marketSymbols ((symbols === undefined) ? this.symbols : symbols);
+        symbols = this.marketSymbols ((symbols === undefined) ? this.symbolsWithTickers () : symbols);
         const messageHashes = [];
         for (let i = 0; i < symbols.length; i++) {
             messageHashes.push ('ticker:' + symbols[i]);
@@ -217,6 +217,17 @@ export default class unidatum extends unidatumRest {
             return result;
         }
         return this.filterByArray (this.tickers, 'symbol', symbols);
+    }
+
+    symbolsWithTickers (): string[] {
+        const symbols = [];
+        for (let i = 0; i < this.symbols.length; i++) {
+            const market = this.market (this.symbols[i]);
+            if (this.safeString (market['info'], 'listing') !== 'delisted') {
+                symbols.push (market['symbol']);
+            }
+        }
+        return symbols;
     }
 
     handleTicker (client: Client, message) {

@@ -267,7 +267,7 @@
         an operator may give account 0 for every account's. Each makes an OrderCancelled event; the outcome covers no other event, so
         lastSequence - firstSequence + 1 orders were cancelled. From encoding version 11 on, if account 0 covers more than 20,000
         orders, the outcome has no events and its leavesQuantity is their number; they are cancelled in slices afterwards.
-        From encoding version 12 on, a late one spares newer orders, and leavesQuantity is their number.">
+        A late one spares the orders that were accepted over 30 s after validUntil, and leavesQuantity is their number.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="instrumentId" id="2" type="uint32" description="0: every instrument"/>
         <field name="side" id="3" type="Side" presence="optional" description="Null: both"/>

@@ -76,7 +76,6 @@ record Trading(
                         views.connections(),
                         new ReopenGate(
                                 sender::isConnected, () -> views.readModel().lateness() == null)),
-                new OrderService(
-                        new OrderParser(views.instruments()), admission, entry, commands, views.connections()));
+                new OrderService(new OrderParser(views.instruments()), entry, commands, views.connections()));
     }
 }

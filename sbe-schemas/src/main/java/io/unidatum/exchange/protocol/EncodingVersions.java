@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The highest version that this build supports. */
-    public static final int LAST = IS_NEXT_BUILD ? 13 : 12;
+    public static final int LAST = IS_NEXT_BUILD ? 14 : 13;
 
     /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -47,6 +47,9 @@ public final class EncodingVersions {
      * description of assets, readable references, moves of the exchange's own funds, and closed accounts.
      */
     public static final int LIFECYCLES = 12;
+
+    /** Adds the cut-off of late cancels, and the rounding of derived prices at a change of tick. */
+    public static final int CUTOFFS = 13;
 
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
     public static final int LAST_SNAPSHOT = 10;

@@ -54,6 +54,9 @@ public final class ProtocolLimits {
     /** Maximum market-maker protection window and timed freeze in ns: 1 hour. */
     public static final long MAX_PROTECTION_NS = 3_600_000_000_000L;
 
+    /** The longest time in ns by which a command's deadline may lie ahead: 30 s. */
+    public static final long MAX_WINDOW_NS = 30_000_000_000L;
+
     /** How long after its deadline a request with a {@linkplain ValidUntil#window window} is remembered: 25 s. */
     public static final long RETRY_PERIOD_NS = 25_000_000_000L;
 

@@ -19,6 +19,7 @@ public final class RejectMemory {
                 && reason != RejectReason.ORDER_ENTRY_SUSPENDED
                 && reason != RejectReason.OVERLOADED
                 && reason != RejectReason.DEPOSIT_NOT_CHECKED
+                && reason != RejectReason.EXPIRED_COMMAND
                 && !isCapacity(reason);
     }
 
@@ -36,7 +37,6 @@ public final class RejectMemory {
      */
     public static boolean holdsForEveryCopy(final RejectReason reason) {
         return isRemembered(reason)
-                && reason != RejectReason.EXPIRED_COMMAND
                 && reason != RejectReason.VALID_UNTIL_TOO_FAR
                 && reason != RejectReason.NOT_AUTHORISED
                 && reason != RejectReason.NOT_PROVEN

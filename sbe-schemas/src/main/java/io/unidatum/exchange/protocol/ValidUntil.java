@@ -28,7 +28,7 @@ public final class ValidUntil {
      *
      * @param timeMs the cluster time of the request in ms; clamped to 43 bits.
      * @param windowMs the time from then until the deadline; clamped to 16 bits.
-     * @param isFromClient whether the client stated the time, so that a late cancel spares newer orders.
+     * @param isFromClient whether the client stated the time, which gives a cancel a {@linkplain #cutoffNs cut-off}.
      * @return the value for validUntil.
      */
     public static long window(final long timeMs, final long windowMs, final boolean isFromClient) {
@@ -51,8 +51,22 @@ public final class ValidUntil {
     }
 
     /**
-     * Returns the cluster time, in ns, after which an order must have been placed for a late cancel to spare it, or
-     * Long.MAX_VALUE if the client stated no time. A plain value is the only time that its client has stated.
+     * Returns the cut-off of a cancel: it spares the orders that were accepted after this cluster time, in ns. An order
+     * that was sent before the cancel has been accepted by then, however long its window was.
+     *
+     * @return Long.MAX_VALUE if the client stated no time.
+     */
+    public static long cutoffNs(final long validUntil) {
+        if (isWindow(validUntil) && (validUntil & FROM_CLIENT) == 0) {
+            return Long.MAX_VALUE;
+        }
+        return Math.min(deadlineNs(validUntil), Long.MAX_VALUE - ProtocolLimits.MAX_WINDOW_NS)
+                + ProtocolLimits.MAX_WINDOW_NS;
+    }
+
+    /**
+     * Returns the time that encoding version 12 uses in place of the {@linkplain #cutoffNs cut-off}, if the cancel is
+     * late: the time that the client has stated, or Long.MAX_VALUE if it has stated none.
      */
     public static long sparesAfterNs(final long validUntil) {
         if (!isWindow(validUntil)) {

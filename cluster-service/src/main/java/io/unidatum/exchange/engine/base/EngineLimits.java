@@ -1,12 +1,14 @@
 package io.unidatum.exchange.engine.base;
 
+import io.unidatum.exchange.protocol.ProtocolLimits;
+
 /**
  * The fixed limits of the state machine. They affect outcomes, so they are part of the program's version: a node with
  * other limits would diverge from its peers. Operators set the configurable limits; see {@code CapacityRules}.
  */
 public final class EngineLimits {
     /** The maximum time by which a command's validUntil may be ahead of cluster time. */
-    public static final long MAX_VALID_UNTIL_AHEAD_NS = 30_000_000_000L;
+    public static final long MAX_VALID_UNTIL_AHEAD_NS = ProtocolLimits.MAX_WINDOW_NS;
 
     /**
      * The capacity of the request store. Each request takes 144 bytes. The store fills up at 2,500,000 requests per

@@ -195,8 +195,11 @@ public final class Command {
         return RiskReduction.isCancel(buffer, offset);
     }
 
-    /** A cancel spares the orders that were accepted after this cluster time; Long.MAX_VALUE if it is in time. */
-    public long sparesAfter() {
+    /** A cancel spares the orders that were accepted after this cluster time. */
+    public long sparesAfter(final boolean hasCutoff) {
+        if (hasCutoff) {
+            return ValidUntil.cutoffNs(validUntil);
+        }
         return validUntil >= now || ValidUntil.deadlineNs(validUntil) >= now
                 ? Long.MAX_VALUE
                 : ValidUntil.sparesAfterNs(validUntil);

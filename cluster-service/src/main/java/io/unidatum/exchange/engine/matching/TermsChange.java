@@ -63,7 +63,7 @@ public final class TermsChange {
         final IntArrayList open = new IntArrayList();
         for (final long id : ids) {
             final int order = state.openOrders.get(id);
-            fitPrice(order, events);
+            fitPrices(order, events);
             open.addInt(order);
         }
         new OrderConversion(state, instrument).convert(open, tickSize, lotSize);
@@ -77,14 +77,32 @@ public final class TermsChange {
         return isKept;
     }
 
-    private void fitPrice(final int order, final OrderEvents events) {
+    private void fitPrices(final int order, final OrderEvents events) {
         final OrderRecords orders = state.orders;
+        if (!orders.isMarket(order)) {
+            return;
+        }
         final long oldTicks = orders.price(order);
         final long ticks = fit.fittedTicks(order);
-        if (ticks != oldTicks) {
-            orders.reopen(order, ticks, orders.leaves(order));
-            state.funds.rehold(state.terms.holder(order));
-            events.amended(order, oldTicks, orders.leaves(order), orders.leaves(order), true);
+        final long stopTicks = fit.fittedStopTicks(order);
+        final boolean movesStop = stopTicks != state.terms.stopTicks(order);
+        state.terms.trailingPeak(order, fit.fittedPeak(order));
+        state.terms.stopTicks(order, stopTicks);
+        if (ticks == oldTicks && !movesStop) {
+            return;
+        }
+
+        // A triggered order that has joined an auction goes to the back of its new price level.
+        final boolean isResting = orders.isResting(order);
+        if (isResting) {
+            instrument.book.remove(order);
+        }
+        orders.reopen(order, ticks, orders.leaves(order));
+        state.funds.rehold(state.terms.holder(order));
+        events.amended(order, oldTicks, orders.leaves(order), orders.leaves(order), !isResting, movesStop);
+        if (isResting) {
+            instrument.rest(order);
+            events.rested(order, instrument);
         }
     }
 }

@@ -9,6 +9,8 @@ import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SpecialTerms;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.OrderPlace;
+import io.unidatum.exchange.sbe.common.OrderType;
 
 /** Decides which of an instrument's open orders survive a new tick and lot. Changes nothing. */
 final class TermsFit {
@@ -22,6 +24,8 @@ final class TermsFit {
 
     private final long lotStep;
     private final long newTickSize;
+    private final Instrument instrument;
+    private final boolean roundsDerivedPrices;
 
     TermsFit(
             final ExchangeState state,
@@ -34,6 +38,8 @@ final class TermsFit {
         this.lists = state.lists;
         this.stopLosses = stopLosses;
         this.newTickSize = newTickSize;
+        this.instrument = instrument;
+        roundsDerivedPrices = state.roundsDerivedPrices();
         tickStep = newTickSize / greatestCommonDivisor(newTickSize, instrument.tickSize());
         lotStep = newLotSize / greatestCommonDivisor(newLotSize, instrument.lotSize());
     }
@@ -51,11 +57,54 @@ final class TermsFit {
     }
 
     /**
-     * Returns the price that an order is to have, in present ticks. The protection price of a market order with a
-     * trigger is not of its owner's choosing, so it is moved towards the trigger until it fits. That never needs a
-     * larger hold.
+     * Returns the price that an order is to have, in present ticks. A protection price is not of its owner's choosing,
+     * so it is tightened until it fits. That never needs a larger hold.
      */
     long fittedTicks(final int order) {
+        if (!roundsDerivedPrices) {
+            return ticksOfVersion12(order);
+        }
+        final long ticks = orders.price(order);
+        if (!orders.isMarket(order)) {
+            return ticks;
+        }
+        return orders.isBuy(order) ? roundDown(ticks) : roundUp(ticks);
+    }
+
+    /**
+     * Returns the trigger that an order is to have, in present ticks. That of a trailing stop is rounded down, or up if
+     * the last price would then trigger a waiting buy.
+     */
+    long fittedStopTicks(final int order) {
+        final long ticks = terms.stopTicks(order);
+        if (!roundsDerivedPrices || orders.type(order) != OrderType.TRAILING_STOP) {
+            return ticks;
+        }
+        final long lower = ticks - ticks % tickStep;
+        final boolean wouldTrigger = orders.isBuy(order)
+                && terms.waitingPlace(order) == OrderPlace.WAITING
+                && instrument.price(lower) <= instrument.lastPrice();
+        return wouldTrigger ? roundUp(ticks) : roundDown(ticks);
+    }
+
+    /** Returns the peak that a trailing stop is to have, in present ticks. */
+    long fittedPeak(final int order) {
+        return roundsDerivedPrices ? roundDown(terms.trailingPeak(order)) : terms.trailingPeak(order);
+    }
+
+    /** A price that would become zero is returned unchanged, and so does not fit. */
+    private long roundDown(final long ticks) {
+        return ticks < tickStep ? ticks : ticks - ticks % tickStep;
+    }
+
+    /** A price that would exceed 63 bits is returned unchanged, and so does not fit. */
+    private long roundUp(final long ticks) {
+        final long missing = Math.floorMod(-ticks, tickStep);
+        return missing > instrument.ticks(Long.MAX_VALUE) - ticks ? ticks : ticks + missing;
+    }
+
+    /** That version moves only the protection price of a conditional order outside the book, towards its trigger. */
+    private long ticksOfVersion12(final int order) {
         final long ticks = orders.price(order);
         final long excess = ticks % tickStep;
         if (excess == 0 || !orders.isMarket(order) || !orders.isConditional(order) || orders.isResting(order)) {
@@ -78,9 +127,9 @@ final class TermsFit {
 
     private boolean fits(final int order) {
         final long promisedLots = lists.contains(order) ? lists.promisedLots(terms.holder(order)) : 0;
-        return terms.stopTicks(order) % tickStep == 0
+        return fittedStopTicks(order) % tickStep == 0
                 && fittedTicks(order) % tickStep == 0
-                && terms.trailingPeak(order) % tickStep == 0
+                && fittedPeak(order) % tickStep == 0
                 && terms.trailingOffset(order) % newTickSize == 0
                 && orders.leaves(order) % lotStep == 0
                 && orders.filledLots(order) % lotStep == 0

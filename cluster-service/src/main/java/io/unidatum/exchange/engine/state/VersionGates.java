@@ -314,6 +314,16 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.DEADLINES;
     }
 
+    /** Whether a cancel spares only the orders that were accepted after its cut-off, and always reports that. */
+    public final boolean hasCancelCutoffs() {
+        return encodingVersion >= EncodingVersions.CUTOFFS;
+    }
+
+    /** Whether a change of tick rounds all prices that the exchange has derived, instead of cancelling their orders. */
+    public final boolean roundsDerivedPrices() {
+        return encodingVersion >= EncodingVersions.CUTOFFS;
+    }
+
     /** Whether a market keeps trading while a backlog of expiries, dead-man timers or grace periods is worked off. */
     public final boolean tradesAroundOverdueOrders() {
         return encodingVersion >= EncodingVersions.DEADLINES;

@@ -9,6 +9,12 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * thread safe.
  */
 public final class RejectTable {
+    /** The error of a cancel that has spared an order. Clients correct their clocks at this code, and try again. */
+    public static final ApiError SPARED = new ApiError(
+            401,
+            "STALE_TIMESTAMP",
+            "this cancel's time is so old that newer orders were left open: check your clock, and send it again");
+
     private static final int SUSPENSION_RETRY_SECONDS = 30;
 
     private RejectTable() {}

@@ -10,6 +10,7 @@ import io.aeron.logbuffer.Header;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.GroupOutcomeReader;
 import io.unidatum.exchange.protocol.ProgressNotice;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +50,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private final Runnable onSenderOpen;
     private final ClusterSession session;
     private final ClusterClock clock = new ClusterClock();
-    private final PauseWatch pauses = new PauseWatch(System.nanoTime());
+    private final PauseDetector pauses = new PauseDetector(SystemNanoClock.INSTANCE);
     private final List<SnapshotRequest> snapshotRequests = new ArrayList<>();
     private final Consumer<PendingCommand> toDispatcher;
     private final Consumer<SnapshotRequest> toSnapshotRequests = snapshotRequests::add;
@@ -126,13 +128,13 @@ final class ClusterClientAgent implements Agent, EgressListener {
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
-            final long pauseNs = pauses.onTick(nowNs);
+            final long pauseNs = pauses.tick(0);
             if (pauseNs != 0) {
                 dispatcher.prolongCancels(pauseNs, nowNs);
             }
             work += dispatcher.tick(session, isOpen, nowNs);
             if (hasResponse && ctx.unsentTimeoutNs > 0 && nowNs - (lastResponseNs + ctx.unsentTimeoutNs) > 0) {
-                work += dispatcher.failUnsent(pauses.isResuming(nowNs));
+                work += dispatcher.failUnsent(pauses.isRecovering());
             }
             work += pollSnapshotRequests(isOpen, nowNs);
         }
@@ -281,7 +283,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     }
 
     boolean isResuming() {
-        return pauses.isResuming(System.nanoTime());
+        return pauses.isRecovering();
     }
 
     private int takeSubmissions(final long nowNs) {

@@ -33,9 +33,13 @@ public final class CancelOrderHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final int order = state.openOrders.named(account, command.order());
-        // A client order id may have been reused since a late cancel was sent, whereas an order id never is.
-        if (order == NO_ORDER || command.order().orderId() == 0 && orders.acceptedTime(order) > command.sparesAfter()) {
+        if (order == NO_ORDER) {
             return RejectReason.UNKNOWN_ORDER;
+        }
+        // A client order id may have been reused since a late cancel was sent, whereas an order id never is.
+        if (command.order().orderId() == 0
+                && orders.acceptedTime(order) > command.sparesAfter(state.hasCancelCutoffs())) {
+            return state.hasCancelCutoffs() ? RejectReason.EXPIRED_COMMAND : RejectReason.UNKNOWN_ORDER;
         }
         execution.cancel(order, command.role() == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER, outcome);
         return RejectReason.NONE;

@@ -55,12 +55,13 @@ public final class MassCancelHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
         final CancelReason reason = isOperator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
+        final long sparesAfter = command.sparesAfter(state.hasCancelCutoffs());
         long cancelled = isAllAccounts
                 ? bulk.cancelForAllAccounts(instrument, sides)
-                : cancellation.cancel(account, instrument, sides, command.sparesAfter(), reason);
+                : cancellation.cancel(account, instrument, sides, sparesAfter, reason);
         if (isFirm) {
             for (final int subAccount : details.subAccounts(account)) {
-                cancelled += cancellation.cancel(subAccount, instrument, sides, command.sparesAfter(), reason);
+                cancelled += cancellation.cancel(subAccount, instrument, sides, sparesAfter, reason);
             }
         }
         outcome.leavesQuantity(cancelled);

@@ -94,8 +94,30 @@ public final class MassQuoteHandler implements CommandHandler {
         if (!SelfTrades.isKnown(decoder.selfTradePreventionRaw(), state) || (flags & ~knownFlags) != 0) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
+        if (state.hasCancelCutoffs() && !hasLevels(command) && hasOnlyNewerQuotes(account, instrument, command)) {
+            return RejectReason.EXPIRED_COMMAND;
+        }
         final RejectReason reason = levels.read(decoder, instrument);
         return reason == RejectReason.NONE ? quote(account, instrument, flags, command, outcome) : reason;
+    }
+
+    /**
+     * Whether an empty quote is to spare the account's quotes. It spares all or none, because only a reject can tell
+     * every client that quotes are left, and a reject has no effect.
+     */
+    private boolean hasOnlyNewerQuotes(final int account, final Instrument instrument, final Command command) {
+        final AccountPosition position = state.positions.get(account, instrument);
+        final Quotes present = position == null ? null : position.quotes();
+        if (present == null || present.size() == 0) {
+            return false;
+        }
+        final long cutoff = command.sparesAfter(true);
+        for (int i = 0; i < present.size(); i++) {
+            if (orders.acceptedTime(present.get(i)) <= cutoff) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean skipsCrossing(final int flags) {
@@ -166,9 +188,9 @@ public final class MassQuoteHandler implements CommandHandler {
     }
 
     private void replace(final AccountPosition position, final int orderFlags, final Command command) {
-        cancelOthers(position.quotes(), command.sparesAfter());
+        cancelOthers(position.quotes(), state.hasCancelCutoffs() ? Long.MAX_VALUE : command.sparesAfter(false));
         if (levels.size() == 0) {
-            // Whatever is left has been spared by a late withdrawal, and stays as it is.
+            // Whatever is left has been spared under encoding version 12, and stays as it is.
             return;
         }
         for (int i = 0; i < position.quotes().size(); i++) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.auth;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import java.util.function.Predicate;
 
 /** The kind of access that a request needs, which determines the required permission. */
@@ -32,12 +33,17 @@ public enum Access {
     /**
      * Checks that the caller has this access.
      *
-     * @throws io.unidatum.exchange.gateway.api.ApiException NOT_PERMITTED if not.
+     * @throws ApiException NOT_PERMITTED if not.
      */
     public Caller require(final Caller caller) {
         if (!isGrantedTo(caller)) {
-            throw ApiError.forbidden("NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
+            throw refusal();
         }
         return caller;
+    }
+
+    /** Returns the error for a caller who lacks this access. */
+    public ApiException refusal() {
+        return ApiError.forbidden("NOT_PERMITTED", "this API key cannot " + permission + ": use one that can");
     }
 }

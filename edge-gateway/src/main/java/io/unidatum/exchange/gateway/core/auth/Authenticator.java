@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 public final class Authenticator {
     /**
      * How long the signature of a cancel is accepted. Its replay reveals an order's state and uses up the account's
-     * limit on cancels. Before encoding version 12, it can also cancel a newer order with the same client order id.
+     * limit on cancels. It can also end the orders that were accepted up to its cut-off.
      */
     public static final long LATE_CANCEL_MS = 10 * 60_000;
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
@@ -23,7 +24,7 @@ import org.agrona.concurrent.SystemNanoClock;
 /**
  * Commands that concern an account or a firm as a whole. Thread safe; never blocks.
  *
- * <p>Results fail with an {@link io.unidatum.exchange.gateway.api.ApiException}.
+ * <p>An {@link io.unidatum.exchange.gateway.api.ApiException} is thrown, or fails the result.
  */
 public final class AccountCommands {
     private static final int CHANGES_PER_SECOND = 200;
@@ -65,12 +66,12 @@ public final class AccountCommands {
         return receipt.events();
     }
 
-    /** Returns the number of orders that a late mass cancel left open, because they are newer than its request. */
+    /** Returns the number of orders that a late mass cancel left open, because they are newer than its cut-off. */
     public static long sparedBy(final Receipt receipt) {
         return receipt.leaves();
     }
 
-    /** Whether a late mass cancel or empty quote spares the orders that were placed after its time. */
+    /** Whether the cluster executes a late mass cancel without ending the orders after its cut-off. */
     public boolean sparesNewerOrders() {
         return sender.version().supportsDeadlines();
     }
@@ -86,6 +87,9 @@ public final class AccountCommands {
     }
 
     private static ApiError quoteReject(final RejectReason reason, final QuoteRequest quote) {
+        if (reason == RejectReason.EXPIRED_COMMAND && quote.levels().isEmpty()) {
+            return RejectTable.SPARED;
+        }
         return reason == RejectReason.UNKNOWN_ENUM_VALUE && quote.hasResults()
                 ? ApiError.unprocessable(
                                 "UNSUPPORTED",
@@ -182,7 +186,7 @@ public final class AccountCommands {
     }
 
     private EncodedCommand.Header change(final long master, final CommandOrigin origin) {
-        if (!changes.tryAdmit(master, 1)) {
+        if (changes.tryAdmit(master, 1) != Admission.ADMITTED) {
             throw ApiError.rateLimited("too many changes of sub-accounts a second: slow down", 1);
         }
         return sender.header(origin, Access.TRADE, 1);
@@ -204,8 +208,8 @@ public final class AccountCommands {
     /** Reports the state of a logical connection to the cluster. */
     public CompletableFuture<Receipt> connection(
             final CommandOrigin origin, final long sessionId, final long gracePeriodNs, final ConnectionState state) {
-        return send(
-                EncodedCommand.connection(sender.header(origin, Access.PUBLIC, 0), sessionId, gracePeriodNs, state));
+        final EncodedCommand.Header header = sender.header(origin, Access.PUBLIC, 0);
+        return Failures.attempt(() -> send(EncodedCommand.connection(header, sessionId, gracePeriodNs, state)));
     }
 
     /** Sends a command. Later reads of the account on this gateway reflect its effects. */

@@ -2,10 +2,14 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
+import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
+import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -22,7 +26,14 @@ import org.agrona.MutableDirectBuffer;
  */
 final class CommandDeadlines {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int BLOCK_LENGTH = MessageHeaderDecoder.blockLengthEncodingOffset();
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
+
+    /**
+     * The order id of the cancel with which BinaryClient occupies an order's request id. If that cancel were stored
+     * after the order had been forgotten, the client would conclude that the order was never executed.
+     */
+    private static final long TOMBSTONE = Long.MAX_VALUE;
 
     /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
     private static final long MAX_LIFE_MS = 28_000;
@@ -55,30 +66,32 @@ final class CommandDeadlines {
     /** Returns the validUntil of a command that must not be executed after its deadline. */
     long ofOrder(final RequestTime time) {
         final long nowMs = System.currentTimeMillis();
-        if (!isEnforcedByCluster()) {
-            return time.isLate(nowMs) ? ValidUntil.REPLAY_ONLY : endOfMemoryNs();
+        if (isEnforcedByCluster()) {
+            return window(time, nowMs);
         }
-        final long madeMs = Math.min(time.epochMs(), nowMs + MAX_LIFE_MS - time.windowMs());
-        return ValidUntil.window(madeMs + clusterAheadMs.getAsLong(), time.windowMs(), time.isFromClient());
+        return time.isLate(nowMs) ? ValidUntil.REPLAY_ONLY : endOfMemoryNs();
     }
 
     /** Returns the validUntil of a command that is executed however late it is. */
     long ofCancel(final RequestTime time) {
-        if (!isEnforcedByCluster()) {
-            return endOfMemoryNs();
-        }
+        return isEnforcedByCluster() ? cancelWindow(time.ofCancels()) : endOfMemoryNs();
+    }
+
+    /** Whether a cancel must leave an order open that was accepted at the given cluster time. */
+    boolean spares(final RequestTime time, final long acceptedNs) {
+        return acceptedNs > ValidUntil.cutoffNs(cancelWindow(time.ofCancels()));
+    }
+
+    private long window(final RequestTime time, final long nowMs) {
+        final long madeMs = Math.min(time.epochMs(), nowMs + MAX_LIFE_MS - time.windowMs());
+        return ValidUntil.window(madeMs + clusterAheadMs.getAsLong(), time.windowMs(), time.isFromClient());
+    }
+
+    private long cancelWindow(final RequestTime time) {
         final long nowMs = System.currentTimeMillis();
         return time.isLate(nowMs) || clusterAheadMs.getAsLong() < -IN_STEP_MS
                 ? ValidUntil.window(cancelTimeMs(time, nowMs), time.windowMs(), time.isFromClient())
-                : ofOrder(time);
-    }
-
-    /** Whether a cancel must leave an order open that was placed at the given cluster time. */
-    boolean spares(final RequestTime time, final long placedNs) {
-        final long nowMs = System.currentTimeMillis();
-        return time.isFromClient()
-                && time.isLate(nowMs)
-                && TimeUnit.NANOSECONDS.toMillis(placedNs) > cancelTimeMs(time, nowMs);
+                : window(time, nowMs);
     }
 
     /**
@@ -99,32 +112,73 @@ final class CommandDeadlines {
     }
 
     /**
-     * Gives a client's own CancelOrder a new validUntil if it has expired, and the cluster would reject it for that. A
-     * mass cancel stays expired: it may be a forgotten copy of one that was executed, and would hit all newer orders.
+     * Does for a command of the binary port what {@link ConnectionOrder} does for a request. Does not allocate.
+     *
+     * @param latestNs the result for the connection's previous command, or 0.
      */
-    void renewIfLateCancel(final MutableDirectBuffer command, final int offset) {
-        if (!isEnforcedByCluster()
-                && isCancelOrder(command, offset)
-                && command.getLong(offset + VALID_UNTIL, ByteOrder.LITTLE_ENDIAN) < clusterTimeNs.getAsLong()
-                && !isTombstone(command, offset)) {
-            command.putLong(offset + VALID_UNTIL, endOfMemoryNs(), ByteOrder.LITTLE_ENDIAN);
+    long keepInOrder(final MutableDirectBuffer command, final int offset, final long latestNs) {
+        final long validUntil = validUntil(command, offset);
+        if (validUntil < latestNs && maySpare(command, offset)) {
+            validUntil(command, offset, latestNs);
+        }
+        return Math.max(latestNs, Math.min(validUntil, clusterTimeNs.getAsLong()));
+    }
+
+    /** Changes a cancel's validUntil so that a cluster without cut-offs ends at least what a newer one would. */
+    void adaptToCluster(final MutableDirectBuffer command, final int offset) {
+        final long validUntil = validUntil(command, offset);
+        if (encodingVersion.getAsInt() >= EncodingVersions.CUTOFFS || validUntil == ValidUntil.REPLAY_ONLY) {
+            return;
+        }
+        if (!isEnforcedByCluster()) {
+            // A mass cancel stays expired, because it may be a forgotten copy and would end all newer orders.
+            if (isCancelOrder(command, offset)
+                    && validUntil < clusterTimeNs.getAsLong()
+                    && orderId(command, offset) != TOMBSTONE) {
+                validUntil(command, offset, endOfMemoryNs());
+            }
+        } else if (maySpare(command, offset)) {
+            // Version 12 spares from the stated time on, and reports that only for a mass cancel.
+            final long cutoffNs = ValidUntil.cutoffNs(validUntil);
+            final boolean spares = isMassCancel(command, offset) && cutoffNs < clusterTimeNs.getAsLong();
+            final long timeNs = spares ? cutoffNs : ValidUntil.deadlineNs(validUntil);
+            validUntil(command, offset, ValidUntil.window(TimeUnit.NANOSECONDS.toMillis(timeNs), 0, spares));
         }
     }
 
-    private static boolean isCancelOrder(final DirectBuffer command, final int offset) {
-        return command.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
-                == CancelOrderDecoder.TEMPLATE_ID;
+    /** A kill switch ends all orders, and an order id is never reused. */
+    private static boolean maySpare(final DirectBuffer command, final int offset) {
+        return isCancelOrder(command, offset)
+                ? orderId(command, offset) == 0
+                : RiskReduction.isCancel(command, offset)
+                        && templateId(command, offset) != KillSwitchDecoder.TEMPLATE_ID;
     }
 
-    /**
-     * Whether this is the cancel of no order with which BinaryClient occupies an order's request id. If it were stored
-     * after the order had been forgotten, the client would conclude that the order was never executed.
-     */
-    private static boolean isTombstone(final DirectBuffer command, final int offset) {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command, offset);
-        return header.blockLength() >= CancelOrderDecoder.BLOCK_LENGTH
-                && command.getLong(offset + BLOCK + CancelOrderDecoder.orderIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
-                        == Long.MAX_VALUE;
+    private static boolean isMassCancel(final DirectBuffer command, final int offset) {
+        final int templateId = templateId(command, offset);
+        return templateId == MassCancelDecoder.TEMPLATE_ID || templateId == FirmMassCancelDecoder.TEMPLATE_ID;
+    }
+
+    /** A truncated cancel is left for the cluster to reject. */
+    private static boolean isCancelOrder(final DirectBuffer command, final int offset) {
+        return templateId(command, offset) == CancelOrderDecoder.TEMPLATE_ID
+                && command.getShort(offset + BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN) >= CancelOrderDecoder.BLOCK_LENGTH;
+    }
+
+    private static int templateId(final DirectBuffer command, final int offset) {
+        return command.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static long orderId(final DirectBuffer cancel, final int offset) {
+        return cancel.getLong(offset + BLOCK + CancelOrderDecoder.orderIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static long validUntil(final DirectBuffer command, final int offset) {
+        return command.getLong(offset + VALID_UNTIL, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static void validUntil(final MutableDirectBuffer command, final int offset, final long value) {
+        command.putLong(offset + VALID_UNTIL, value, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Returns the cluster time of a cancel. In doubt it errs towards the present, so that more is cancelled. */

@@ -11,6 +11,8 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandWindow.Slots;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
@@ -23,11 +25,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends every write of every protocol to the cluster, which executes a {@link RequestId} once and replays its outcome
@@ -75,30 +76,16 @@ public final class CommandSender {
         this.timeoutNs = timeout.toNanos();
     }
 
-    /**
-     * Admits a command and returns its header, so that no command can be encoded without admission.
-     *
-     * @param orders the number of orders to charge to the rate limit.
-     * @throws ApiException if its caller may not send it.
-     */
+    /** Returns the header of a command that needs the given access, and counts as the given number of orders. */
     EncodedCommand.Header header(final CommandOrigin origin, final Access access, final int orders) {
-        return header(origin, access, orders, origin.requestId().fingerprint());
+        final long validUntil = origin.isReplayOnly() ? ValidUntil.REPLAY_ONLY : deadlines.ofOrder(origin.time());
+        final long ofCancel = origin.isReplayOnly() ? ValidUntil.REPLAY_ONLY : deadlines.ofCancel(origin.time());
+        return new EncodedCommand.Header(origin, access, orders, validUntil, ofCancel, identity(origin));
     }
 
-    /** Admits a batch and returns its header. The fingerprint covers the request ids of its orders. */
-    EncodedCommand.Header header(
-            final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
-        admission.admit(origin, access, orders, fingerprint);
-        if (origin.isReplayOnly()) {
-            return new EncodedCommand.Header(origin, ValidUntil.REPLAY_ONLY, ValidUntil.REPLAY_ONLY, identity(origin));
-        }
-        final RequestTime time = origin.time();
-        return new EncodedCommand.Header(origin, deadlines.ofOrder(time), deadlines.ofCancel(time), identity(origin));
-    }
-
-    /** Whether a cancel must leave an order open that was placed at the given cluster time. */
-    boolean spares(final CommandOrigin cancel, final long placedNs) {
-        return deadlines.spares(cancel.time(), placedNs);
+    /** Whether a cancel must leave an order open that was accepted at the given cluster time. */
+    boolean spares(final CommandOrigin cancel, final long acceptedNs) {
+        return deadlines.spares(cancel.time(), acceptedNs);
     }
 
     /** Returns how much longer than the deduplication window the cluster remembers a request. */
@@ -106,9 +93,15 @@ public final class CommandSender {
         return version.supportsDeadlines() ? origin.time().windowMs() : 0;
     }
 
-    /** Lets a pre-encoded cancel take effect although it is late, if the cluster is too old to do so by itself. */
-    public void renewIfLateCancel(final MutableDirectBuffer command, final int offset) {
-        deadlines.renewIfLateCancel(command, offset);
+    /**
+     * Adjusts the validUntil of a pre-encoded cancel, so that it ends the orders that were sent before it.
+     *
+     * @param latestNs the result for the previous command of the same connection, or 0.
+     */
+    public long adjustIfCancel(final MutableDirectBuffer command, final int offset, final long latestNs) {
+        final long newLatestNs = deadlines.keepInOrder(command, offset, latestNs);
+        deadlines.adaptToCluster(command, offset);
+        return newLatestNs;
     }
 
     private CommandIdentity identity(final CommandOrigin origin) {
@@ -120,42 +113,43 @@ public final class CommandSender {
     }
 
     /**
-     * Sends a command in its turn.
+     * Admits a command, and sends it in its turn.
      *
      * @param clientOrderId included in an IN_DOUBT error; may be null or empty.
      * @return the outcome, which may be a reject; fails with an {@link ApiException} if there is none.
+     * @throws ApiException if the command is not admitted.
      */
     CompletableFuture<CommandResult> send(final EncodedCommand command, final String clientOrderId) {
-        return command.turn().send(() -> submit(command, clientOrderId));
+        final CommandOrigin origin = command.header().origin();
+        admit(command.header(), Source.of(origin), origin.requestId().fingerprint(), command.buffer());
+        return origin.turn().send(() -> submit(List.of(command), clientOrderId).get(0));
     }
 
-    private CompletableFuture<CommandResult> submit(final EncodedCommand command, final String clientOrderId) {
-        if (minNotional.refuses(command.buffer(), 0)) {
-            return CompletableFuture.failedFuture(
-                    RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
-        }
-        if (isWithoutLeader() && !awaitsSession(List.of(command))) {
-            return CompletableFuture.failedFuture(noLeader());
-        }
-        if (!admission.tryAdmitKind(command.account(), command.buffer(), 0)) {
-            return CompletableFuture.failedFuture(
-                    ApiError.rateLimited("too many requests of this kind a second: slow down", 1));
-        }
-        final Outcome outcome = new Outcome(command.identity(), clientOrderId, roundTrips);
-        final boolean reducesRisk = RiskReduction.appliesTo(command.buffer(), 0);
-        final Runnable release = window.tryTake(command.account(), 1, reducesRisk, false);
-        if (!offer(release, command.buffer(), 0, command.length(), timeoutNs, outcome)) {
-            outcome.future.completeExceptionally(overloaded());
-        }
-        return outcome.future;
+    /**
+     * Like {@link #send}, for the entries of a batch, which travel in one message.
+     *
+     * @param fingerprint covers the request ids of the batch's orders.
+     */
+    List<CompletableFuture<CommandResult>> sendAll(
+            final EncodedCommand.Header batch, final long fingerprint, final List<EncodedCommand> commands) {
+        admit(batch, Source.of(batch.origin()), fingerprint, null);
+        final CompletableFuture<List<CompletableFuture<CommandResult>>> sent =
+                batch.origin().turn().send(() -> CompletableFuture.completedFuture(submit(commands, null)));
+        return IntStream.range(0, commands.size())
+                .mapToObj(i -> sent.thenCompose(outcomes -> outcomes.get(i)))
+                .toList();
     }
 
     /**
      * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
+     *
+     * @param orders the number of orders to charge to the limit on tests.
      */
     CompletableFuture<OrderVerdict> test(
-            final Caller caller, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
-        final EncodedCommand.Header header = header(new CommandOrigin(caller, RequestId.random(), 0), Access.TRADE, 0);
+            final Caller caller, final int orders, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
+        final CommandOrigin origin = new CommandOrigin(caller, RequestId.random(), 0);
+        final EncodedCommand.Header header = header(origin, Access.TRADE, orders);
+        admit(header, Source.TEST, OrderAdmission.NO_FINGERPRINT, null);
         final EncodedCommand command = encoding.apply(header);
         if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
@@ -164,60 +158,66 @@ public final class CommandSender {
             return CompletableFuture.failedFuture(noLeader());
         }
         final EncodedCommand test = EncodedCommand.test(header, command);
-        final Runnable release = window.tryTake(caller.account(), 1, false, false);
-        if (release == null) {
-            return CompletableFuture.failedFuture(overloaded());
+        final Slots slot = window.tryTake(caller.account(), 1, false, false);
+        if (slot.kind() == Slots.Kind.REFUSED) {
+            return CompletableFuture.failedFuture(windowFull());
         }
         final CompletableFuture<OrderVerdict> verdict = client.test(test.buffer(), 0, test.length(), timeoutNs);
-        return verdict.whenComplete((value, failure) -> release.run()).exceptionally(failure -> {
+        return verdict.whenComplete((value, failure) -> slot.release().run()).exceptionally(failure -> {
             // A test order has no effect, so a missing response is reported as a plain failure rather than as IN_DOUBT.
-            throw isConnected() ? overloaded() : noLeader();
+            throw isConnected() ? windowFull() : noLeader();
         });
     }
 
-    /**
-     * Sends up to one batch of commands in a single message. Returns their outcomes in order, as {@link #send} does.
-     */
-    List<CompletableFuture<CommandResult>> sendAll(final List<EncodedCommand> commands) {
-        final CompletableFuture<List<CompletableFuture<CommandResult>>> sent =
-                commands.get(0).turn().send(() -> CompletableFuture.completedFuture(submitAll(commands)));
-        return IntStream.range(0, commands.size())
-                .mapToObj(i -> sent.thenCompose(outcomes -> outcomes.get(i)))
-                .toList();
+    private void admit(
+            final EncodedCommand.Header header,
+            final Source source,
+            final long fingerprint,
+            final DirectBuffer command) {
+        final Caller caller = header.origin().caller();
+        final Access access = header.access();
+        admission.require(admission.admit(caller, access, source, header.orders(), fingerprint, command, 0), access);
     }
 
-    private List<CompletableFuture<CommandResult>> submitAll(final List<EncodedCommand> commands) {
-        if (commands.stream().anyMatch(command -> minNotional.refuses(command.buffer(), 0))) {
-            return commands.stream().map(command -> submit(command, null)).toList();
-        }
+    /** Sends admitted commands of one account, and returns their outcomes in order. */
+    private List<CompletableFuture<CommandResult>> submit(
+            final List<EncodedCommand> commands, final String clientOrderId) {
+        final List<CompletableFuture<CommandResult>> results = new ArrayList<>(commands.size());
         final Outcome[] outcomes = new Outcome[commands.size()];
-        final List<CompletableFuture<CommandResult>> futures = new ArrayList<>(outcomes.length);
+        final MutableDirectBuffer message =
+                new ExpandableArrayBuffer(commands.get(0).length());
+        int count = 0;
         int length = 0;
-        for (int i = 0; i < outcomes.length; i++) {
-            outcomes[i] = new Outcome(commands.get(i).identity(), null, roundTrips);
-            futures.add(outcomes[i].future);
-            length += commands.get(i).length();
-        }
-        final ApiException failure;
-        if (isWithoutLeader() && !awaitsSession(commands)) {
-            failure = noLeader();
-        } else {
-            final UnsafeBuffer buffer = new UnsafeBuffer(new byte[length]);
-            int offset = 0;
-            for (final EncodedCommand command : commands) {
-                buffer.putBytes(offset, command.buffer(), 0, command.length());
-                offset += command.length();
+        boolean reducesRisk = true;
+        for (final EncodedCommand command : commands) {
+            final Outcome outcome = new Outcome(command.header().identity(), clientOrderId, roundTrips);
+            results.add(outcome.future);
+            if (minNotional.refuses(command.buffer(), 0)) {
+                outcome.future.completeExceptionally(
+                        RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
+                continue;
             }
-            final boolean reducesRisk =
-                    commands.stream().allMatch(command -> RiskReduction.appliesTo(command.buffer(), 0));
-            final long account = commands.get(0).account();
-            final Runnable release = window.tryTake(account, outcomes.length, reducesRisk, false);
-            failure = offerAll(release, buffer, 0, length, timeoutNs, outcomes) ? null : overloaded();
+            deadlines.adaptToCluster(command.buffer(), 0);
+            reducesRisk &= RiskReduction.appliesTo(command.buffer(), 0);
+            message.putBytes(length, command.buffer(), 0, command.length());
+            length += command.length();
+            outcomes[count++] = outcome;
         }
-        if (failure != null) {
-            futures.forEach(future -> future.completeExceptionally(failure));
+
+        if (isWithoutLeader() && !awaitsSession(commands)) {
+            failAll(results, noLeader());
+        } else if (count > 0) {
+            final long account = commands.get(0).header().origin().account();
+            final Slots slots = window.tryTake(account, count, reducesRisk, false);
+            if (offer(slots, message, 0, length, timeoutNs, outcomes, count) != Admission.ADMITTED) {
+                failAll(results, windowFull());
+            }
         }
-        return futures;
+        return results;
+    }
+
+    private static void failAll(final List<CompletableFuture<CommandResult>> results, final ApiException error) {
+        results.forEach(result -> result.completeExceptionally(error));
     }
 
     /**
@@ -229,9 +229,8 @@ public final class CommandSender {
      * @param validUntilNs the latest expiry among the commands, in cluster time.
      * @param listeners the first {@code count} elements receive the outcomes.
      * @param isPortFull whether the orders exceed their protocol's limit, and so need the reserve.
-     * @return null if the commands were submitted, otherwise the reason why none was.
      */
-    public OrderAdmission.Refusal send(
+    public Admission send(
             final Caller caller,
             final DirectBuffer commands,
             final int offset,
@@ -241,24 +240,17 @@ public final class CommandSender {
             final CommandListener[] listeners,
             final int count,
             final boolean isPortFull) {
-        final boolean reducesRisk = count == 1 ? RiskReduction.appliesTo(commands, offset) : orders == 0;
-        final OrderAdmission.Refusal refusal = admission.tryAdmit(caller, reducesRisk ? 0 : orders);
-        if (refusal != null) {
-            return refusal;
-        }
-        // The commands that have a limit of their own cannot be in a batch.
-        if (!admission.tryAdmitKind(caller.account(), commands, offset)) {
-            return OrderAdmission.Refusal.RATE_LIMITED;
+        final Admission admitted = admission.admit(
+                caller, Access.TRADE, Source.BINARY, orders, OrderAdmission.NO_FINGERPRINT, commands, offset);
+        if (admitted != Admission.ADMITTED) {
+            return admitted;
         }
         final long leftNs = validUntilNs - client.clusterTimeNs();
         // A cancel takes effect after its validUntil too, so it is given time to outlast an election.
-        final long minLifeNs = reducesRisk && RiskReduction.isCancel(commands, offset) ? timeoutNs : MIN_TIMEOUT_NS;
+        final long minLifeNs = orders == 0 && RiskReduction.isCancel(commands, offset) ? timeoutNs : MIN_TIMEOUT_NS;
         final long lifeNs = Math.max(minLifeNs, Math.min(MAX_TIMEOUT_NS, leftNs));
-        final Runnable release = window.tryTake(caller.account(), count, reducesRisk, isPortFull);
-        final boolean isSent = count == 1
-                ? offer(release, commands, offset, length, lifeNs, listeners[0])
-                : offerAll(release, commands, offset, length, lifeNs, Arrays.copyOf(listeners, count));
-        return isSent ? null : OrderAdmission.Refusal.OVERLOADED;
+        final Slots slots = window.tryTake(caller.account(), count, orders == 0, isPortFull);
+        return offer(slots, commands, offset, length, lifeNs, listeners, count);
     }
 
     /** Whether an account's firm has room for orders in the window's reserve. Takes a lock. */
@@ -266,56 +258,27 @@ public final class CommandSender {
         return window.hasReserveFor(account, orders);
     }
 
-    /**
-     * Hands a command to the cluster client. Returns false if the window has no room for it.
-     *
-     * @param release the result of {@link CommandWindow#tryTake}.
-     */
-    private boolean offer(
-            final Runnable release,
-            final DirectBuffer command,
-            final int offset,
-            final int length,
-            final long lifeNs,
-            final CommandListener listener) {
-        if (release == CommandWindow.UNCOUNTED) {
-            return client.submit(command, offset, length, lifeNs, listener);
-        }
-        return offerReserved(
-                release,
-                new CommandListener[] {listener},
-                reserved -> client.submit(command, offset, length, lifeNs, reserved[0]));
-    }
-
-    /** Like {@link #offer}, for a batch. Returns false if the window has no room for all of it. */
-    private boolean offerAll(
-            final Runnable release,
+    /** Hands all of the commands to the cluster client, or none. */
+    private Admission offer(
+            final Slots slots,
             final DirectBuffer commands,
             final int offset,
             final int length,
             final long lifeNs,
-            final CommandListener[] listeners) {
-        if (release == CommandWindow.UNCOUNTED) {
-            return client.submitBatch(commands, offset, length, lifeNs, listeners);
+            final CommandListener[] listeners,
+            final int count) {
+        if (slots.kind() == Slots.Kind.REFUSED) {
+            return Admission.WINDOW_FULL;
         }
-        return offerReserved(
-                release, listeners, reserved -> client.submitBatch(commands, offset, length, lifeNs, reserved));
-    }
-
-    private static boolean offerReserved(
-            final Runnable release, final CommandListener[] listeners, final Predicate<CommandListener[]> submit) {
-        if (release == null) {
-            return false;
+        final boolean isReserved = slots.kind() == Slots.Kind.RESERVED;
+        final CommandListener[] own = isReserved ? ReservedListener.of(listeners, count, slots.release()) : listeners;
+        final boolean isSubmitted = count == 1
+                ? client.submit(commands, offset, length, lifeNs, own[0])
+                : client.submitBatch(commands, offset, length, lifeNs, Arrays.copyOf(own, count));
+        for (int i = 0; i < count && !isSubmitted; i++) {
+            slots.release().run();
         }
-        final CommandListener[] reserved = new CommandListener[listeners.length];
-        Arrays.setAll(reserved, i -> new ReservedListener(listeners[i], release));
-        if (submit.test(reserved)) {
-            return true;
-        }
-        for (int i = 0; i < listeners.length; i++) {
-            release.run();
-        }
-        return false;
+        return isSubmitted ? Admission.ADMITTED : Admission.WINDOW_FULL;
     }
 
     /** Converts a recent cluster time to real time, in ns. */
@@ -416,8 +379,7 @@ public final class CommandSender {
                         + "Idempotency-Key if an earlier attempt is in doubt");
     }
 
-    private static ApiException overloaded() {
-        return ApiError.unavailable(
-                "OVERLOADED", "too many requests are in flight and this one was not sent: send it again");
+    private ApiException windowFull() {
+        return admission.errorOf(Admission.WINDOW_FULL, Access.TRADE);
     }
 }

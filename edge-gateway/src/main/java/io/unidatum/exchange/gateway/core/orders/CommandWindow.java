@@ -13,13 +13,29 @@ import java.util.function.LongUnaryOperator;
  * Thread safe.
  */
 public final class CommandWindow {
-    /** Stands for slots that belong to no reserve, and need not be given back. */
-    static final Runnable UNCOUNTED = () -> {};
+    private static final Slots REFUSED = new Slots(Slots.Kind.REFUSED, null);
+    private static final Slots COMMON = new Slots(Slots.Kind.COMMON, () -> {});
 
     private final int size;
     private final IntSupplier freeSlots;
     private final Reserve orderReserve;
     private final Reserve riskReserve;
+
+    /**
+     * The result of {@link #tryTake}.
+     *
+     * @param release gives one slot back.
+     */
+    record Slots(Kind kind, Runnable release) {
+        enum Kind {
+            /** The window has no room. */
+            REFUSED,
+            /** The slots belong to no reserve, and need not be given back. */
+            COMMON,
+            /** Each slot must be given back when its command ends. */
+            RESERVED
+        }
+    }
 
     /**
      * Creates the shares of a window.
@@ -48,21 +64,24 @@ public final class CommandWindow {
      * Takes slots for commands that have been admitted.
      *
      * @param isPortFull whether they are orders beyond a limit of their protocol, which only the reserve may take.
-     * @return {@link #UNCOUNTED}, or the action that gives one slot back, or null if there is no room.
      */
-    Runnable tryTake(final long account, final int commands, final boolean reducesRisk, final boolean isPortFull) {
+    Slots tryTake(final long account, final int commands, final boolean reducesRisk, final boolean isPortFull) {
         if (isPortFull) {
-            return orderReserve.tryTake(account, commands);
+            return take(orderReserve, account, commands, REFUSED);
         }
         final int left = freeSlots.getAsInt() - commands;
         if (left >= size) {
-            return UNCOUNTED;
+            return COMMON;
         }
         final boolean isOpen = left >= orderReserve.free() + riskReserve.size();
         if (reducesRisk) {
-            return isOpen ? UNCOUNTED : riskReserve.tryTake(account, commands);
+            return isOpen ? COMMON : take(riskReserve, account, commands, REFUSED);
         }
-        final Runnable release = orderReserve.tryTake(account, commands);
-        return release == null && isOpen ? UNCOUNTED : release;
+        return take(orderReserve, account, commands, isOpen ? COMMON : REFUSED);
+    }
+
+    private static Slots take(final Reserve reserve, final long account, final int commands, final Slots otherwise) {
+        final Runnable release = reserve.tryTake(account, commands);
+        return release == null ? otherwise : new Slots(Slots.Kind.RESERVED, release);
     }
 }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.client.view.ProtectionView;
-import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;
@@ -9,37 +9,40 @@ import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
 import io.unidatum.exchange.sbe.common.CommandHeaderEncoder;
 import io.unidatum.exchange.sbe.common.ConnectionState;
-import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderEncoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalEncoder;
-import java.nio.ByteOrder;
-import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An encoded command that occupies the first {@code length} bytes of the buffer. */
-record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity, Turn turn) {
+record EncodedCommand(MutableDirectBuffer buffer, int length, Header header) {
     private static final int CAPACITY = CommandRules.MAX_FIXED_LENGTH;
     private static final int GROUP_CAPACITY = CommandRules.MAX_LENGTH;
 
-    /** Returns the account that the command acts for. */
-    long account() {
-        return buffer.getLong(
-                MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.accountEncodingOffset(),
-                ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** The header of every command. Cancels have a validUntil of their own, because they may be late. */
-    record Header(CommandOrigin origin, long validUntil, long cancelValidUntil, CommandIdentity identity) {
+    /**
+     * The header of every command. Cancels have a validUntil of their own, because they may be late.
+     *
+     * @param orders the number of orders that its admission charges to the rate limit.
+     */
+    record Header(
+            CommandOrigin origin,
+            Access access,
+            int orders,
+            long validUntil,
+            long cancelValidUntil,
+            CommandIdentity identity) {
         /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
             return new Header(
                     new CommandOrigin(origin.caller(), origin.requestId().part(index), origin.connectionId())
                             .inTurn(origin.turn())
                             .at(origin.time()),
+                    access,
+                    orders,
                     validUntil,
                     cancelValidUntil,
                     identity);
@@ -94,7 +97,7 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
         final CommandEncoder envelope = header.encoder(CAPACITY + tested.length());
         envelope.testOrder();
         envelope.buffer().putBytes(envelope.length(), tested.buffer(), 0, tested.length());
-        return new EncodedCommand(envelope.buffer(), envelope.length() + tested.length(), header.identity(), Turn.NONE);
+        return new EncodedCommand(envelope.buffer(), envelope.length() + tested.length(), header);
     }
 
     /** An entry of a repeating group of orders has the layout of a NewOrder without its command header. */
@@ -237,10 +240,6 @@ record EncodedCommand(DirectBuffer buffer, int length, CommandIdentity identity,
     }
 
     private static EncodedCommand of(final Header header, final CommandEncoder command) {
-        return new EncodedCommand(
-                command.buffer(),
-                command.length(),
-                header.identity(),
-                header.origin().turn());
+        return new EncodedCommand(command.buffer(), command.length(), header);
     }
 }

@@ -8,8 +8,11 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
-/** Enforces permissions and order rate limits for all protocols, and refuses orders under overload. Thread safe. */
+/** Decides for all protocols whether a caller may send a command now, and charges it to the limits. Thread safe. */
 public final class OrderAdmission {
+    /** The fingerprint of orders that no retry can refer to. */
+    static final long NO_FINGERPRINT = 0;
+
     /** The text speaks only of this attempt, because another gateway may have sent an earlier one. */
     public static final ApiException OVERLOAD = ApiError.unavailable(
             "OVERLOADED",
@@ -47,142 +50,143 @@ public final class OrderAdmission {
         boolean refuses(long account, int orders);
     }
 
-    /** The reasons for refusing to send commands. */
-    public enum Refusal {
-        /** The caller may not trade. */
-        NOT_PERMITTED,
-        /** The order rate limit is exceeded. */
-        RATE_LIMITED,
-        /** Too many commands are in flight. */
-        OVERLOADED
-    }
+    /** The source of orders, which determines the limits that apply to them. */
+    enum Source {
+        /** An HTTP request, which the {@link OrderBacklog} can refuse. */
+        HTTP,
+        /** A test order. It is like an HTTP request, but has a rate limit of its own so as to displace no real one. */
+        TEST,
+        /** A WebSocket or FIX session, whose orders are refused only when the window is full. */
+        SESSION,
+        /** A session of the binary port, which watches its own key and has its own share of the window. */
+        BINARY,
+        /** A request that overload must not refuse, because it only asks for an outcome or reduces an order. */
+        EXEMPT,
+        /** A request whose order was charged in advance. It may be the second half of a replacement. */
+        COUNTED;
 
-    /**
-     * Checks the caller's permission. Orders and withdrawals also need an up-to-date key directory, because the key may
-     * have been revoked; cancels do not.
-     *
-     * @throws io.unidatum.exchange.gateway.api.ApiException NOT_PERMITTED if the permission is missing, or STARTING
-     *     while this gateway catches up with the journal.
-     */
-    public void permit(final Caller caller, final Access access) {
-        access.require(caller);
-        if ((access == Access.TRADE || access == Access.WITHDRAW) && caller.isSigned() && !keys.isComplete()) {
-            throw ApiError.unavailable(
-                    "STARTING",
-                    "this gateway is still starting and cannot check your API key yet: send it again in a "
-                            + "moment; cancels are accepted");
+        static Source of(final CommandOrigin origin) {
+            if (origin.isCounted()) {
+                return COUNTED;
+            }
+            if (origin.isReplayOnly()) {
+                return EXEMPT;
+            }
+            return origin.isFromSession() ? SESSION : HTTP;
+        }
+
+        private boolean hasBacklog() {
+            return this == HTTP || this == TEST;
         }
     }
 
     /**
-     * Checks the caller's permission and charges the rate limit.
+     * Admits a command or a batch. The retry of an admitted one may exceed the rate limit, because the cluster will not
+     * execute it again. It is also exempt from overload, which would hide the outcome of the first attempt.
      *
-     * @param orders the number of orders to charge.
-     * @throws io.unidatum.exchange.gateway.api.ApiException as {@link #permit} does, or RATE_LIMITED if the limit is
-     *     exceeded.
+     * @param orders the number of orders or withdrawals to charge.
+     * @param fingerprint identifies the request ids of these orders.
+     * @param command holds the first command at the offset, or is null if orders are charged in advance.
      */
-    void admit(final Caller caller, final Access access, final int orders) {
-        permit(caller, access);
-        rateLimit.admit(caller.account(), orders);
-    }
-
-    /**
-     * Admits a command. The retry of an admitted one may exceed the rate limit: the cluster will not execute it again.
-     * It is also exempt from overload, which would hide the outcome of the first attempt.
-     *
-     * @param fingerprint identifies the request ids of the command's orders.
-     */
-    void admit(final CommandOrigin origin, final Access access, final int orders, final long fingerprint) {
-        permit(origin.caller(), access);
+    Admission admit(
+            final Caller caller,
+            final Access access,
+            final Source source,
+            final int orders,
+            final long fingerprint,
+            final DirectBuffer command,
+            final int offset) {
+        final long account = caller.account();
+        if (!access.isGrantedTo(caller)) {
+            return Admission.NOT_PERMITTED;
+        }
+        // The key may have been revoked, which must not keep its owner from cancelling.
+        final boolean addsRisk = access == Access.TRADE || access == Access.WITHDRAW;
+        if (addsRisk && source != Source.BINARY && caller.isSigned() && !keys.isComplete()) {
+            return Admission.STARTING;
+        }
         if (orders == 0) {
-            return;
+            return command == null || commandLimits.tryAdmit(account, command, offset)
+                    ? Admission.ADMITTED
+                    : Admission.KIND_RATE_LIMITED;
         }
-        if (access == Access.TRADE && isExcess(origin, orders, fingerprint)) {
-            throw OVERLOAD;
+        if (access == Access.TRADE && isExcess(account, source, orders, fingerprint)) {
+            return Admission.OVERLOADED;
         }
-        if (access == Access.TRADE && !origin.isFromSession() && !origin.isCounted()) {
-            chargeAllowance(origin.account());
-        }
-        try {
-            rateLimit.admit(origin.account(), origin.isCounted() ? 0 : orders);
-            if (access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(origin.account())) {
-                throw ApiError.rateLimited("too many withdrawals a second: slow down", 1);
-            }
-            recent.add(fingerprint);
-        } catch (final ApiException tooMany) {
-            if (!recent.tryRetry(fingerprint)) {
-                throw tooMany;
-            }
-        }
-    }
-
-    /** Whether an order must be refused with {@link #OVERLOAD}. */
-    public boolean isExcess(final CommandOrigin origin) {
-        return isExcess(origin, 1, origin.requestId().fingerprint());
-    }
-
-    private boolean isExcess(final CommandOrigin origin, final int orders, final long fingerprint) {
-        // A counted order was admitted earlier, and may be the second half of a replacement.
-        if (origin.isCounted() || origin.isReplayOnly()) {
-            return false;
-        }
-        final boolean isFull = origin.isFromSession()
-                ? window.refuses(origin.account(), orders)
-                : isOverloaded(origin.account(), orders);
-        return isFull && !recent.contains(fingerprint);
-    }
-
-    private boolean isOverloaded(final long account, final int orders) {
-        return (backlog.refuses() && !allowance.hasRoom(account)) || window.refuses(account, orders);
-    }
-
-    private void chargeAllowance(final long account) {
-        if (backlog.isFull()) {
+        if (access == Access.TRADE && source.hasBacklog() && backlog.isFull()) {
             allowance.charge(account);
         }
+
+        final Admission rate = chargeRate(account, access, source, orders);
+        if (fingerprint == NO_FINGERPRINT) {
+            return rate;
+        }
+        if (rate == Admission.ADMITTED) {
+            recent.add(fingerprint);
+            return rate;
+        }
+        return recent.tryRetry(fingerprint) ? Admission.ADMITTED : rate;
     }
 
-    /**
-     * Charges one order to the rate limit, or returns false if the limit is exhausted or the exchange is overloaded.
-     * Throws as {@link #permit} does.
-     */
-    boolean tryCount(final Caller caller) {
-        permit(caller, Access.TRADE);
-        if (isOverloaded(caller.account(), 1)) {
-            return false;
-        }
-        chargeAllowance(caller.account());
-        return rateLimit.tryAdmit(caller.account(), 1);
+    /** Whether an order would be refused with {@link #OVERLOAD}. This lets a server shed it before it is parsed. */
+    public boolean isExcess(final CommandOrigin origin) {
+        return isExcess(
+                origin.account(), Source.of(origin), 1, origin.requestId().fingerprint());
     }
 
     boolean hasAdmitted(final RequestId requestId) {
         return recent.contains(requestId.fingerprint());
     }
 
-    /** Charges a test order to a separate limit: tests load the cluster too, but must not displace real orders. */
-    void admitTest(final Caller caller) {
-        permit(caller, Access.TRADE);
-        if (isOverloaded(caller.account(), 1)) {
-            throw OVERLOAD;
+    /** Throws the error for any result but ADMITTED. */
+    void require(final Admission result, final Access access) {
+        if (result != Admission.ADMITTED) {
+            throw errorOf(result, access);
         }
-        chargeAllowance(caller.account());
-        testLimit.admit(caller.account(), 1);
     }
 
-    /**
-     * Admits commands of a session that monitors its own key for changes. Does not allocate.
-     *
-     * @return null if they were admitted and charged to the rate limit, otherwise the reason.
-     */
-    Refusal tryAdmit(final Caller caller, final int orders) {
-        if (!Access.TRADE.isGrantedTo(caller)) {
-            return Refusal.NOT_PERMITTED;
-        }
-        return rateLimit.tryAdmit(caller.account(), orders) ? null : Refusal.RATE_LIMITED;
+    ApiException errorOf(final Admission refusal, final Access access) {
+        return switch (refusal) {
+            case NOT_PERMITTED -> access.refusal();
+            case STARTING ->
+                ApiError.unavailable(
+                        "STARTING",
+                        "this gateway is still starting and cannot check your API key yet: send it again in a "
+                                + "moment; cancels are accepted");
+            case OVERLOADED -> OVERLOAD;
+            case BATCH_TOO_LARGE ->
+                tooMany("at most " + rateLimit.accountLimit() + " orders a second: make the batch smaller");
+            case FIRM_RATE_LIMITED ->
+                tooMany("your account may send " + rateLimit.perAccountPerSecond() + " orders a second: slow down");
+            case GATEWAY_RATE_LIMITED ->
+                tooMany("the exchange accepts " + rateLimit.gatewayQuota().limit()
+                        + " orders a second here: send it again in a moment");
+            case WITHDRAWALS_RATE_LIMITED -> tooMany("too many withdrawals a second: slow down");
+            case KIND_RATE_LIMITED -> tooMany("too many requests of this kind a second: slow down");
+            case WINDOW_FULL ->
+                ApiError.unavailable(
+                        "OVERLOADED", "too many requests are in flight and this one was not sent: send it again");
+            case ADMITTED -> throw new IllegalArgumentException("not a refusal");
+        };
     }
 
-    /** Charges an encoded command to the limit that its kind may have, or returns false if that is used up. */
-    boolean tryAdmitKind(final long account, final DirectBuffer command, final int offset) {
-        return commandLimits.tryAdmit(account, command, offset);
+    /** Every limit refills within a second. */
+    private static ApiException tooMany(final String message) {
+        return ApiError.rateLimited(message, 1);
+    }
+
+    private boolean isExcess(final long account, final Source source, final int orders, final long fingerprint) {
+        final boolean isFull = source.hasBacklog() && backlog.refuses() && !allowance.hasRoom(account)
+                || (source.hasBacklog() || source == Source.SESSION) && window.refuses(account, orders);
+        return isFull && !recent.contains(fingerprint);
+    }
+
+    private Admission chargeRate(final long account, final Access access, final Source source, final int orders) {
+        final Admission rate = source == Source.COUNTED
+                ? Admission.ADMITTED
+                : (source == Source.TEST ? testLimit : rateLimit).tryAdmit(account, orders);
+        return rate == Admission.ADMITTED && access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(account)
+                ? Admission.WITHDRAWALS_RATE_LIMITED
+                : rate;
     }
 }

@@ -24,6 +24,7 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
                 Stream.concat(Stream.of(order), exits.stream()).toList();
         return sender.test(
                         caller,
+                        1,
                         header -> exits.isEmpty()
                                 ? EncodedCommand.newOrder(header, order)
                                 : EncodedCommand.list(header, new OrderListRequest(ListType.BRACKET, "", all)))
@@ -40,7 +41,7 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
      */
     CompletableFuture<Void> checkReplacement(final Caller caller, final OrderRef old, final OrderSpec order) {
         final Cancellation cancellation = new Cancellation(old, OrderStatus.NULL_VAL);
-        return sender.test(caller, header -> EncodedCommand.replace(header, cancellation, order))
+        return sender.test(caller, 0, header -> EncodedCommand.replace(header, cancellation, order))
                 .thenAccept(verdict -> {
                     if (verdict.rejectReason() != RejectReason.UNKNOWN_ORDER) {
                         requireAccepted(verdict);

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -113,7 +114,7 @@ public final class OrderEntry {
                 Receipt.of(result), () -> readBack.ofOrder(order, result).thenApply(List::of));
     }
 
-    /** Admits a command that counts as one order. */
+    /** Returns the header of a command that counts as one order. */
     private EncodedCommand.Header orderHeader(final CommandOrigin origin) {
         return sender.header(origin, Access.TRADE, 1);
     }
@@ -121,17 +122,17 @@ public final class OrderEntry {
     /** Cancels an open order and returns its resulting state. */
     public CompletableFuture<PlacedOrder> cancel(final CommandOrigin origin, final OrderRef target) {
         return sender.send(EncodedCommand.cancel(sender.header(origin, Access.CANCEL, 0), target), null)
-                .thenCompose(result -> readBack.ofChange(target, result));
+                .thenCompose(result -> readBack.ofCancel(target, result));
     }
 
     /**
      * Checks an order that the gateway has found by a name that clients can reuse, before it is cancelled by order id.
      *
-     * @throws ApiException UNKNOWN_ORDER if the cancel is late, and the order was placed after the client's time.
+     * @throws ApiException STALE_TIMESTAMP if the order was accepted after the cancel's cut-off.
      */
     public void requireNotSpared(final CommandOrigin cancel, final OrderRecord found) {
         if (sender.spares(cancel, found.createdNs())) {
-            throw RejectTable.of(RejectReason.UNKNOWN_ORDER).exception();
+            throw RejectTable.SPARED.exception();
         }
     }
 
@@ -193,8 +194,7 @@ public final class OrderEntry {
                 .filter(i -> entries.get(i).isOrder())
                 .mapToLong(i -> origin.requestId().part(i).fingerprint())
                 .sum();
-        final EncodedCommand.Header header =
-                sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count, fingerprint);
+        final EncodedCommand.Header header = sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count);
         final List<EncodedCommand> commands = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             final EncodedCommand command = encode(header.part(i), entries.get(i));
@@ -202,7 +202,9 @@ public final class OrderEntry {
                 commands.add(command);
             }
         }
-        final var results = commands.isEmpty() ? List.<CompletableFuture<CommandResult>>of() : sender.sendAll(commands);
+        final var results = commands.isEmpty()
+                ? List.<CompletableFuture<CommandResult>>of()
+                : sender.sendAll(header, fingerprint, commands);
         final var responses = new ArrayList<CompletableFuture<List<PlacedOrder>>>(entries.size());
         int sent = 0;
         for (final BatchEntry entry : entries) {
@@ -233,7 +235,6 @@ public final class OrderEntry {
 
     /** Previews an order with its exits without placing it. Returns the REST response, or fails as the order would. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final OrderSpec order, final List<OrderSpec> exits) {
-        admission.admitTest(caller);
         return dryRuns.preview(
                 caller, adapter.order(order), exits.stream().map(adapter::order).toList());
     }
@@ -251,12 +252,20 @@ public final class OrderEntry {
      * @throws ApiException if it cannot be placed now.
      */
     public void reserve(final Caller caller) {
-        admission.admit(caller, Access.TRADE, 1);
+        admission.require(admitInAdvance(caller, Source.EXEMPT), Access.TRADE);
     }
 
-    /** As {@link #reserve}, but returns false if the rate limit is used up. */
+    /** As {@link #reserve}, but returns false if the rate limit is used up or the gateway is overloaded. */
     public boolean tryReserve(final Caller caller) {
-        return admission.tryCount(caller);
+        final Admission result = admitInAdvance(caller, Source.HTTP);
+        if (result == Admission.NOT_PERMITTED || result == Admission.STARTING) {
+            throw admission.errorOf(result, Access.TRADE);
+        }
+        return result == Admission.ADMITTED;
+    }
+
+    private Admission admitInAdvance(final Caller caller, final Source source) {
+        return admission.admit(caller, Access.TRADE, source, 1, OrderAdmission.NO_FINGERPRINT, null, 0);
     }
 
     /** Whether this gateway remembers having sent an order under the same request id. */

@@ -1,12 +1,9 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.github.bucket4j.Bucket;
-import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
-import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
@@ -48,37 +45,15 @@ public final class OrderRateLimit {
         return new OrderRateLimit(perSecond, perAccountPerSecond, firmOf, time::currentTimeNanos);
     }
 
-    /**
-     * Admits all of a group of orders, or none.
-     *
-     * @throws io.unidatum.exchange.gateway.api.ApiException RATE_LIMITED, with the time to wait, if there are too many.
-     */
-    void admit(final long account, final int orders) {
-        if (orders == 0) {
-            return;
+    /** Charges a group of orders, unless that exceeds a limit. Refused orders may still be charged to their firm. */
+    Admission tryAdmit(final long account, final int orders) {
+        if (orders > accountLimit()) {
+            return Admission.BATCH_TOO_LARGE;
         }
-        final int max = accountLimit();
-        if (orders > max) {
-            throw ApiError.rateLimited("at most " + max + " orders a second: make the batch smaller", 1);
+        if (perAccountPerSecond > 0 && !own(account).tryConsume(orders)) {
+            return Admission.FIRM_RATE_LIMITED;
         }
-        if (perAccountPerSecond > 0) {
-            take(own(account), orders, perAccountPerSecond, "your account may send %s orders a second: slow down");
-        }
-        take(all, orders, perSecond, "the exchange accepts %s orders a second here: send it again in a moment");
-    }
-
-    /**
-     * Like {@link #admit}, but returns false instead of throwing. Refused orders may still be charged to the account's
-     * limit.
-     */
-    boolean tryAdmit(final long account, final int orders) {
-        if (orders == 0) {
-            return true;
-        }
-        if (orders > perSecond || perAccountPerSecond > 0 && orders > perAccountPerSecond) {
-            return false;
-        }
-        return (perAccountPerSecond <= 0 || own(account).tryConsume(orders)) && all.tryConsume(orders);
+        return all.tryConsume(orders) ? Admission.ADMITTED : Admission.GATEWAY_RATE_LIMITED;
     }
 
     /** A limit in orders per second, and its remaining capacity. */
@@ -100,6 +75,10 @@ public final class OrderRateLimit {
         return perAccountPerSecond > 0 ? Math.min(perSecond, perAccountPerSecond) : perSecond;
     }
 
+    int perAccountPerSecond() {
+        return perAccountPerSecond;
+    }
+
     /** Returns the gateway's quota, which all accounts share. */
     public Quota gatewayQuota() {
         return new Quota(perSecond, all.getAvailableTokens());
@@ -117,15 +96,6 @@ public final class OrderRateLimit {
     private Bucket own(final long account) {
         return accounts.update(
                 firmOf.applyAsLong(account), known -> known == null ? bucket(perAccountPerSecond) : known);
-    }
-
-    private static void take(final Bucket bucket, final int orders, final int limit, final String message) {
-        final ConsumptionProbe probe = bucket.tryConsumeAndReturnRemaining(orders);
-        if (!probe.isConsumed()) {
-            final long waitMs = TimeUnit.NANOSECONDS.toMillis(probe.getNanosToWaitForRefill());
-            final int seconds = (int) Math.max(1, (waitMs + 999) / 1000);
-            throw ApiError.rateLimited(message.formatted(limit), seconds);
-        }
     }
 
     private Bucket bucket(final int perSecond) {

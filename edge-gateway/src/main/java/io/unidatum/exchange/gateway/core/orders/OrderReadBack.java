@@ -53,9 +53,17 @@ record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders acc
         if (entry instanceof BatchEntry.PlaceOco oco) {
             return ofPair(oco.orders(), result);
         }
-        final OrderRef target =
-                entry instanceof BatchEntry.Cancel cancel ? cancel.target() : ((BatchEntry.Amend) entry).target();
-        return ofChange(target, result).thenApply(List::of);
+        if (entry instanceof BatchEntry.Cancel cancel) {
+            return ofCancel(cancel.target(), result).thenApply(List::of);
+        }
+        return ofChange(((BatchEntry.Amend) entry).target(), result).thenApply(List::of);
+    }
+
+    /** A cancel expires only if it has spared its order. */
+    CompletableFuture<PlacedOrder> ofCancel(final OrderRef target, final CommandResult result) {
+        return result.rejectReason() == RejectReason.EXPIRED_COMMAND
+                ? CompletableFuture.failedFuture(RejectTable.SPARED.exception())
+                : ofChange(target, result);
     }
 
     /** Returns the order after a cancel or an amendment. */

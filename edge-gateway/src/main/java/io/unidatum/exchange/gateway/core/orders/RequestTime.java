@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
  * @param epochMs real time, as on this gateway's clock. {@link CommandDeadlines} converts it to cluster time.
  * @param windowMs the time from then until the deadline. A longer one than {@link #MAX_WINDOW_MS} is capped.
  * @param isFromClient whether the client stated the time. Only then does a late cancel spare newer orders.
+ * @param cancelMs the time that counts for the request's cancels. {@link ConnectionOrder} may make it a later one.
  */
-public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
+public record RequestTime(long epochMs, long windowMs, boolean isFromClient, long cancelMs) {
     /** The window of a request that names none. It leaves 5 s to a client whose clock is 10 s behind. */
     public static final long DEFAULT_WINDOW_MS = 15_000;
 
@@ -29,7 +30,7 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
     }
 
     public static RequestTime ofClient(final long epochMs, final long windowMs) {
-        return new RequestTime(epochMs, windowMs, true);
+        return new RequestTime(epochMs, windowMs, true, epochMs);
     }
 
     public static RequestTime ofClient(final long epochMs) {
@@ -38,12 +39,21 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient) {
 
     /** For a request without a time, which cannot have reached this gateway's machine before the given time. */
     public static RequestTime notBefore(final long epochMs) {
-        return new RequestTime(epochMs, DEFAULT_WINDOW_MS, false);
+        return new RequestTime(epochMs, DEFAULT_WINDOW_MS, false, epochMs);
     }
 
     /** For a command that the gateway itself originates. */
     public static RequestTime now() {
         return notBefore(System.currentTimeMillis());
+    }
+
+    RequestTime cancellingAsOf(final long timeMs) {
+        return new RequestTime(epochMs, windowMs, isFromClient, timeMs);
+    }
+
+    /** Returns the time of the request's cancels. */
+    RequestTime ofCancels() {
+        return new RequestTime(cancelMs, windowMs, isFromClient, cancelMs);
     }
 
     /** Whether the deadline has passed at the given real time. */

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
+import io.unidatum.exchange.gateway.core.orders.Admission;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.LevelResults;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.QuoteSummary;
@@ -265,7 +265,7 @@ final class BinaryCommandHandler {
         for (int i = 0; i < count; i++) {
             CommandGate.stamp(
                     buffer, position, session.caller.account(), session.caller.apiKeyId(), session.connectionId);
-            sender.renewIfLateCancel(buffer, position);
+            session.latestDeadlineNs = sender.adjustIfCancel(buffer, position, session.latestDeadlineNs);
             final PendingResponse response = taken[i];
             response.session = session;
             response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);
@@ -279,7 +279,7 @@ final class BinaryCommandHandler {
             }
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
-        final OrderAdmission.Refusal refusal = sender.send(
+        final Admission admission = sender.send(
                 session.caller,
                 buffer,
                 first,
@@ -289,7 +289,7 @@ final class BinaryCommandHandler {
                 taken,
                 count,
                 isPortFull);
-        if (refusal == null) {
+        if (admission == Admission.ADMITTED) {
             session.inFlight += count;
             return RejectCode.NULL_VAL;
         }
@@ -300,10 +300,10 @@ final class BinaryCommandHandler {
             position += CommandGate.innerLength(buffer, position);
             responses.release(taken[i]);
         }
-        return switch (refusal) {
+        return switch (admission) {
             case NOT_PERMITTED -> RejectCode.TRADE_NOT_PERMITTED;
-            case RATE_LIMITED -> RejectCode.RATE_LIMITED;
-            case OVERLOADED -> RejectCode.OVERLOADED;
+            case WINDOW_FULL -> RejectCode.OVERLOADED;
+            default -> RejectCode.RATE_LIMITED;
         };
     }
 

@@ -33,6 +33,10 @@ final class BinarySession {
     final ClientChannel channel;
     final long connectedNs = System.nanoTime();
     long lastReadNs = connectedNs;
+
+    /** The cluster time below which the deadline of this connection's next cancel is raised. */
+    long latestDeadlineNs;
+
     long nextHeartbeatNs;
     int inFlight;
     int queriesInFlight;

@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SessionSignature;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.publicdata.SubscribeDecoder;
@@ -78,7 +79,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final List<BinarySession> dirty = new ArrayList<>();
     private Context loop;
     private NetServer server;
-    private long previousTickNs = System.nanoTime();
+    private PauseDetector pauses;
     private long shortestHeartbeatNs = Long.MAX_VALUE;
     private volatile int port;
     private volatile int sessions;
@@ -155,7 +156,7 @@ public final class BinaryVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = context;
-        channels.watch(context);
+        pauses = channels.watch(context);
         server = Sockets.server(vertx, host, settings.port, settings.tls, settings.logonTimeout);
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=binary_not_connected reason={}", ex.toString()));
@@ -352,7 +353,6 @@ public final class BinaryVerticle extends VerticleBase {
                 }
             }
         }
-        previousTickNs = nowNs;
         flush();
     }
 
@@ -362,7 +362,7 @@ public final class BinaryVerticle extends VerticleBase {
         shortestHeartbeatNs = Math.min(shortestHeartbeatNs, intervalNs);
         queries.sendChangedDefinitions(session);
         // After a pause of the gateway, this tick runs before the input that has waited is read, cancels included.
-        if (previousTickNs - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
+        if (pauses.polledSinceNs() - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
             session.end(LogoutReason.HEARTBEAT_TIMEOUT, "silent for three heartbeat intervals");
         } else if (!keys.isUnchanged(session.caller)) {
             session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");

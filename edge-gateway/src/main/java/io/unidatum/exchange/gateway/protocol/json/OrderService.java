@@ -7,7 +7,6 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
-import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AccountRequests;
@@ -18,7 +17,6 @@ import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.ExitParser;
 import io.unidatum.exchange.gateway.core.orders.Fields;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
@@ -37,33 +35,26 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Handles JSON order requests for REST and WebSocket: checks permissions, parses fields, applies limits and builds the
- * response. Thread safe; never blocks.
+ * Handles JSON order requests for REST and WebSocket: parses their fields, and builds the response.
+ * Thread safe; never blocks.
  */
 public final class OrderService {
-    /** Wrapped in advance, because a dependent future would otherwise wrap it and fill in a stack trace. */
-    private static final CompletionException OVERLOAD = new CompletionException(OrderAdmission.OVERLOAD);
-
     private final OrderParser parser;
     private final BatchParser batchParser;
-    private final OrderAdmission admission;
     private final OrderEntry entry;
     private final AccountCommands commands;
     private final ConnectionDirectory connections;
 
     public OrderService(
             final OrderParser parser,
-            final OrderAdmission admission,
             final OrderEntry entry,
             final AccountCommands commands,
             final ConnectionDirectory connections) {
         this.parser = parser;
         this.batchParser = new BatchParser(parser);
-        this.admission = admission;
         this.entry = entry;
         this.commands = commands;
         this.connections = connections;
@@ -80,15 +71,9 @@ public final class OrderService {
      * future.
      */
     public CompletableFuture<Response> place(final CommandOrigin origin, final ObjectNode order) {
-        admission.permit(origin.caller(), Access.TRADE);
         final OrderSpec request = parser.parseOrder(order);
         final List<OrderSpec> exits = ExitParser.parse(order, request);
         return withConnection(origin, checked -> place(checked, request, exits));
-    }
-
-    /** Places an order that has not been parsed yet. Under overload, it is refused without parsing or throwing. */
-    public CompletableFuture<Response> placeUnparsed(final CommandOrigin origin, final Supplier<ObjectNode> order) {
-        return admission.isExcess(origin) ? CompletableFuture.failedFuture(OVERLOAD) : place(origin, order.get());
     }
 
     private CompletableFuture<Response> place(
@@ -114,7 +99,6 @@ public final class OrderService {
 
     /** Places an OCO pair. */
     public CompletableFuture<Response> placeOco(final CommandOrigin origin, final ObjectNode pair) {
-        admission.permit(origin.caller(), Access.TRADE);
         final OrderListRequest request = parser.parseOco(pair);
         return withConnection(origin, checked -> entry.placePair(checked, request))
                 .thenApply(legs -> new Response(201, pair(legs), legs.get(0).replayed()));
@@ -122,7 +106,6 @@ public final class OrderService {
 
     /** Places, amends and cancels in one message to the cluster, with a result for each entry. */
     public CompletableFuture<Response> batch(final CommandOrigin origin, final ObjectNode batch) {
-        admission.permit(origin.caller(), Access.CANCEL);
         final List<BatchEntry> entries = batchParser.parse(batch);
         return entries.stream().anyMatch(BatchEntry::isOrder)
                 ? withConnection(origin, checked -> batch(checked, entries))
@@ -152,14 +135,12 @@ public final class OrderService {
 
     public CompletableFuture<Response> amend(
             final CommandOrigin origin, final OrderRef target, final ObjectNode terms) {
-        admission.permit(origin.caller(), Access.TRADE);
         final AmendRequest request = parser.parseAmend(terms);
         return entry.amend(origin, target, request).thenApply(placed -> response(200, placed));
     }
 
     /** Cancels an order. If a symbol is given, it must match the order's. */
     public CompletableFuture<Response> cancel(final CommandOrigin origin, final OrderRef target, final String symbol) {
-        admission.permit(origin.caller(), Access.CANCEL);
         final CompletableFuture<PlacedOrder> cancelled =
                 symbol == null ? entry.cancel(origin, target) : entry.cancel(origin, target, parser.instrument(symbol));
         return cancelled.thenApply(placed -> response(200, placed));
@@ -168,7 +149,6 @@ public final class OrderService {
     /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
     public CompletableFuture<Response> cancelMany(
             final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
-        admission.permit(origin.caller(), Access.CANCEL);
         return commands.massCancel(
                         origin,
                         symbol == null ? 0 : parser.instrument(symbol).instrumentId(),
@@ -187,7 +167,6 @@ public final class OrderService {
 
     /** Replaces the quotes in the market that the field symbol names. */
     public CompletableFuture<Response> quote(final CommandOrigin origin, final ObjectNode json) {
-        admission.permit(origin.caller(), Access.CANCEL);
         final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
         return quote(origin, QuoteParser.parse(instrument, json.retain(BodyFields.QUOTE.all())));
     }
@@ -203,7 +182,6 @@ public final class OrderService {
 
     /** Sets market-maker protection in one market. */
     public CompletableFuture<Response> protect(final CommandOrigin origin, final ObjectNode json) {
-        admission.permit(origin.caller(), Access.TRADE);
         BodyFields.PROTECTION.rejectUnknown(json);
         final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
         return commands.protect(origin, instrument, json)

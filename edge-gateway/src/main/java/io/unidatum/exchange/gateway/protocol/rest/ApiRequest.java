@@ -22,6 +22,7 @@ import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
@@ -95,7 +96,9 @@ final class ApiRequest {
         final Caller caller = access.require(caller());
         final RequestId id = RequestId.of(caller, idempotencyKey);
         RequestTrace.onCommand(ctx, id);
-        return new CommandOrigin(caller, id, connectionId()).inTurn(turn).at(requestTime());
+        final CommandOrigin origin = new CommandOrigin(caller, id, connectionId()).inTurn(turn);
+        return origin.at(
+                ClientChannel.of(ctx.request().connection()).order().onRequest(caller.account(), requestTime()));
     }
 
     /** Must follow authentication. A signed request ignores the header, which a third party could have added. */

@@ -21,7 +21,7 @@ record OrderEndpoints(Core core, OrderService orders) {
     private static final int MAX_LIMIT = 500;
 
     CompletableFuture<Reply> place(final ApiRequest request) {
-        return reply(orders.placeUnparsed(request.origin(Access.TRADE), request::json));
+        return reply(orders.place(request.origin(Access.TRADE), request.json()));
     }
 
     CompletableFuture<Reply> test(final ApiRequest request) {

@@ -6,6 +6,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AttributeKey;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannels.WatchedLoop;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpConnection;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Tracks one TCP connection's share of the gateway's limits. It is attached to the Netty channel, which outlives
@@ -38,6 +42,7 @@ public final class ClientChannel {
     private final InputAge inputAge;
     private final BufferBudget.Share buffers;
     private final WebSocketQuota.Share webSocket;
+    private final ConnectionOrder order;
     private SocketQuota quota;
     private String address;
     private CommandSequence commands;
@@ -47,20 +52,33 @@ public final class ClientChannel {
     private volatile Runnable resumeReading = () -> {};
 
     private ClientChannel(
-            final Channel channel, final StallClock loop, final BufferBudget budget, final WebSocketQuota webSockets) {
+            final Channel channel,
+            final PauseDetector loop,
+            final BufferBudget budget,
+            final WebSocketQuota webSockets,
+            final LongUnaryOperator firmOf) {
         this.channel = channel;
         inputAge = new InputAge(loop);
         buffers = budget.open(this::abort);
         webSocket = webSockets.open();
+        order = new ConnectionOrder(firmOf);
     }
 
     /** Must be called on the channel's event loop. Repeating it, as after an upgrade to HTTP/2, changes nothing. */
     static ClientChannel attach(
-            final Channel channel, final StallClock loop, final BufferBudget budget, final WebSocketQuota webSockets) {
+            final Channel channel,
+            final WatchedLoop loop,
+            final BufferBudget budget,
+            final WebSocketQuota webSockets,
+            final LongUnaryOperator firmOf) {
         if (channel.attr(KEY).get() == null) {
-            final ClientChannel client = new ClientChannel(channel, loop, budget, webSockets);
+            final ClientChannel client = new ClientChannel(channel, loop.pauses(), budget, webSockets, firmOf);
             channel.attr(KEY).set(client);
-            channel.closeFuture().addListener(closed -> client.onClosed());
+            loop.sockets().incrementAndGet();
+            channel.closeFuture().addListener(closed -> {
+                loop.sockets().decrementAndGet();
+                client.onClosed();
+            });
         }
         return channel.attr(KEY).get();
     }
@@ -180,6 +198,11 @@ public final class ClientChannel {
             commands = new CommandSequence();
         }
         return commands;
+    }
+
+    /** Returns the order of this connection's requests, which decides what its cancels end. */
+    public ConnectionOrder order() {
+        return order;
     }
 
     /** Charges buffered bytes to the gateway's budget, or releases them if the number is negative. */

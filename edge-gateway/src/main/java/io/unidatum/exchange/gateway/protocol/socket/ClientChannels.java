@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.internal.ContextInternal;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -25,18 +27,31 @@ public final class ClientChannels {
     private static final Duration REFUSAL_LINGER = Duration.ofSeconds(5);
 
     /** It never ticks, so that input of unknown age counts as old. */
-    private static final StallClock UNWATCHED = new StallClock(SystemNanoClock.INSTANCE);
+    private static final WatchedLoop UNWATCHED = new WatchedLoop();
 
     private final ConnectionLimits limits;
     private final Metrics metrics;
     private final BufferBudget buffers;
     private final WebSocketQuota webSockets;
     private final SocketQuota refused;
-    private final Map<EventLoop, StallClock> loops = new ConcurrentHashMap<>();
+    private final LongUnaryOperator firmOf;
+    private final Map<EventLoop, WatchedLoop> loops = new ConcurrentHashMap<>();
+
+    /** An event loop's pauses, and the number of its connections. */
+    record WatchedLoop(PauseDetector pauses, AtomicInteger sockets) {
+        WatchedLoop() {
+            this(new PauseDetector(SystemNanoClock.INSTANCE), new AtomicInteger());
+        }
+
+        void tick() {
+            pauses.tick(sockets.get());
+        }
+    }
 
     /** {@code firmOf} maps an account to its firm, and must be thread safe. */
     public ClientChannels(final ConnectionLimits limits, final LongUnaryOperator firmOf, final Metrics metrics) {
         this.limits = limits;
+        this.firmOf = firmOf;
         this.metrics = metrics;
         buffers = new BufferBudget(limits.bufferBytes);
         webSockets = new WebSocketQuota(limits, firmOf, metrics);
@@ -59,18 +74,22 @@ public final class ClientChannels {
         return new SocketQuota(kind, limit, limitPerAddress, metrics);
     }
 
-    /** Starts to measure an event loop's stalls, which must happen before a server listens on it. */
-    public void watch(final Context context) {
-        loops.computeIfAbsent(((ContextInternal) context).nettyEventLoop(), loop -> {
-            final StallClock clock = new StallClock(SystemNanoClock.INSTANCE);
-            loop.scheduleWithFixedDelay(clock::tick, 0, StallClock.TICK_MS, TimeUnit.MILLISECONDS);
-            return clock;
-        });
+    /** Starts to measure an event loop's pauses, which must happen before a server listens on it. */
+    public PauseDetector watch(final Context context) {
+        final EventLoop loop = ((ContextInternal) context).nettyEventLoop();
+        return loops.computeIfAbsent(loop, ClientChannels::startTicks).pauses();
+    }
+
+    private static WatchedLoop startTicks(final EventLoop loop) {
+        final WatchedLoop watched = new WatchedLoop();
+        loop.scheduleWithFixedDelay(watched::tick, 0, PauseDetector.TICK_MS, TimeUnit.MILLISECONDS);
+        return watched;
     }
 
     /** Registers a new connection, on its event loop. */
     public ClientChannel register(final Channel channel) {
-        return ClientChannel.attach(channel, loops.getOrDefault(channel.eventLoop(), UNWATCHED), buffers, webSockets);
+        return ClientChannel.attach(
+                channel, loops.getOrDefault(channel.eventLoop(), UNWATCHED), buffers, webSockets, firmOf);
     }
 
     /**

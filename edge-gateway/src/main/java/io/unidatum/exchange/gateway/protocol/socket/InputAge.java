@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class InputAge {
     private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final StallClock loop;
+    private final PauseDetector loop;
     private boolean isPipelined;
     private boolean isSuspended;
     private long suspendedSinceNs;
@@ -27,10 +28,10 @@ public final class InputAge {
 
     private long markedNs;
 
-    InputAge(final StallClock loop) {
+    InputAge(final PauseDetector loop) {
         this.loop = loop;
         // The connection may have waited in the accept backlog during a recent stall.
-        clearedNs = loop.settled().stalledNs();
+        clearedNs = loop.settled().pausedNs();
         lastInputNs = loop.now().timeNs();
     }
 
@@ -46,11 +47,11 @@ public final class InputAge {
     }
 
     synchronized long ageOfInputNs() {
-        final StallClock.Reading settled = loop.settled();
+        final PauseDetector.Reading settled = loop.settled();
         if (!isPipelined || !isSuspended && settled.timeNs() - lastInputNs > 0) {
-            clearedNs = Math.max(clearedNs, settled.stalledNs() + heldNs);
+            clearedNs = Math.max(clearedNs, settled.pausedNs() + heldNs);
         }
-        final StallClock.Reading now = loop.now();
+        final PauseDetector.Reading now = loop.now();
         lastInputNs = now.timeNs();
         return delaysNs(now) - clearedNs;
     }
@@ -62,7 +63,7 @@ public final class InputAge {
 
     /** Records that the next input has waited for an earlier request, which took the given time. */
     synchronized void onWaited(final long durationNs) {
-        heldNs += durationNs > StallClock.MIN_STALL_NS ? durationNs : 0;
+        heldNs += durationNs > PauseDetector.MIN_PAUSE_NS ? durationNs : 0;
         lastInputNs = loop.now().timeNs();
     }
 
@@ -106,10 +107,10 @@ public final class InputAge {
 
     /** Whether input that arrived during a stall may not have been read yet. */
     boolean isAfterStall() {
-        return loop.now().stalledNs() > loop.settled().stalledNs();
+        return loop.now().pausedNs() > loop.settled().pausedNs();
     }
 
-    private long delaysNs(final StallClock.Reading now) {
-        return now.stalledNs() + heldNs + (isSuspended ? now.timeNs() - suspendedSinceNs : 0);
+    private long delaysNs(final PauseDetector.Reading now) {
+        return now.pausedNs() + heldNs + (isSuspended ? now.timeNs() - suspendedSinceNs : 0);
     }
 }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
@@ -37,12 +38,13 @@ public record Request(
     public Request(
             final Parameters parameters,
             final Signatures.Signed signed,
+            final ConnectionOrder order,
             final Turn turn,
             final Consumer<RequestId> onCommand) {
         this(
                 parameters,
                 signed == null ? null : signed.caller(),
-                signed == null ? null : signed.time(),
+                signed == null ? null : order.onRequest(signed.caller().account(), signed.time()),
                 0,
                 false,
                 turn,

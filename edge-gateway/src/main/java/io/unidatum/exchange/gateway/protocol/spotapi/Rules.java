@@ -57,9 +57,10 @@ public record Rules(Core core) {
                 .add(orderLimit(core.rateLimit().accountLimit()));
         json.putArray("exchangeFilters");
         final ArrayNode symbols = json.putArray("symbols");
+        // Clients learn from this list whose trades they can ask for, so it keeps the delisted markets.
         if (permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase)) {
             for (final Instrument instrument :
-                    named == null ? core.instruments().all() : named) {
+                    named == null ? core.instruments().withDelisted() : named) {
                 if (status.matches(instrument)) {
                     symbols.add(symbol(instrument, withPermissions));
                 }

@@ -41,7 +41,8 @@ public final class Signatures {
      * @param apiKey id of the key, null if none was given.
      * @param texts candidates for the signed text, since clients differ in their encoding.
      * @param address the client's IP address, for keys with an allowlist.
-     * @param mayBeLate whether a stale request is accepted, for up to {@link Authenticator#LATE_CANCEL_MS}.
+     * @param mayBeLate whether a stale request is accepted, for up to {@link Authenticator#LATE_CANCEL_MS}, and
+     *     one from a clock that is up to {@link RequestTime#MAX_AHEAD_MS} ahead.
      * @param notBeforeMs the time of a request that has no timestamp.
      * @return the caller; in development mode, a request without credentials acts for the first test account.
      * @throws ApiException 401 or 400 if the credentials are missing or invalid, 503 if the keys are still loading.
@@ -69,9 +70,11 @@ public final class Signatures {
         }
         final RequestTime time = timeOf(timestamp, windowMs);
         final long nowMs = System.currentTimeMillis();
-        final boolean isTooLate =
-                mayBeLate ? nowMs - time.epochMs() > Authenticator.LATE_CANCEL_MS : time.isLate(nowMs);
-        if (isAhead(time, nowMs) || isTooLate) {
+        final long ageMs = nowMs - time.epochMs();
+        final boolean isUntimely = mayBeLate
+                ? ageMs > Authenticator.LATE_CANCEL_MS || -ageMs > RequestTime.MAX_AHEAD_MS
+                : time.isLate(nowMs) || isAhead(time, nowMs);
+        if (isUntimely) {
             throw stale();
         }
         return new Signed(verified(apiKey, signature, texts, address), time);
@@ -109,7 +112,7 @@ public final class Signatures {
                         + System.currentTimeMillis());
     }
 
-    private static boolean isAhead(final RequestTime time, final long nowMs) {
+    public static boolean isAhead(final RequestTime time, final long nowMs) {
         return time.epochMs() >= nowMs + AHEAD_MS;
     }
 

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
@@ -214,9 +215,8 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 .thenCompose(before -> core.commands()
                         .massCancel(request.origin(), instrument.instrumentId(), Side.NULL_VAL, false)
                         .thenCompose(receipt -> {
-                            if (AccountCommands.cancelledBy(receipt) == 0 && AccountCommands.sparedBy(receipt) > 0) {
-                                // An empty list would tell a client with a slow clock that it has no open orders.
-                                throw Signatures.stale();
+                            if (AccountCommands.sparedBy(receipt) > 0) {
+                                throw RejectTable.SPARED.exception();
                             }
                             if (!before.orders().isEmpty()) {
                                 return core.finder()
@@ -232,7 +232,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     }
 
     private JsonNode cancelled(final List<OrderRecord> before) {
-        // A late mass cancel spares newer orders.
+        // A replayed mass cancel has not ended the orders that were placed since.
         final List<OrderRecord> orders =
                 before.stream().filter(order -> !order.isOpen()).toList();
         final ArrayNode list = Json.array();

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnection;
@@ -101,7 +102,10 @@ final class OrderMessages {
             final long notBeforeMs) {
         kind.fields.rejectUnknown(json);
         final boolean reducesRisk = kind.reducesRisk(json);
-        final CommandOrigin origin = origin(connection, json, reducesRisk).at(timeOf(json, reducesRisk, notBeforeMs));
+        final CommandOrigin untimed = origin(connection, json, reducesRisk);
+        final RequestTime time = timeOf(json, reducesRisk, notBeforeMs);
+        Access.TRADE.require(untimed.caller());
+        final CommandOrigin origin = untimed.at(connection.channel().order().onRequest(untimed.account(), time));
         connection.beginCommand(reducesRisk);
         final Turn turn = connection.channel().commands().nextTurn(patience);
         final CompletableFuture<OrderService.Response> response;

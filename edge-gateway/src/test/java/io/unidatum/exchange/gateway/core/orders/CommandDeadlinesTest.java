@@ -15,9 +15,9 @@ class CommandDeadlinesTest {
 
     private final long nowMs = System.currentTimeMillis();
     private final long clusterNs = (nowMs + AHEAD_MS) * MILLI;
-    private final RequestTime late = RequestTime.ofClient(nowMs - 32_000, 5_000);
+    private final RequestTime late = RequestTime.ofClient(nowMs - 96_000, 5_000);
 
-    private int version = EncodingVersions.DEADLINES;
+    private int version = EncodingVersions.CUTOFFS;
 
     private final CommandDeadlines deadlines =
             new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> 0, () -> version);
@@ -44,15 +44,16 @@ class CommandDeadlinesTest {
     void shouldStartTheDeadlineAtTheClientsTimeAndCapItsWindow() {
         assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(RequestTime.ofClient(nowMs - 3_000, 60_000))))
                 .isEqualTo(clusterNs + 17_000 * MILLI);
-        assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(late))).isEqualTo(clusterNs - 27_000 * MILLI);
+        assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(late))).isEqualTo(clusterNs - 91_000 * MILLI);
     }
 
     @Test
     void shouldNotSpareOrdersThatAreOlderThanALateCancelAlthoughClusterTimeRunsSlow() {
-        final long madeNs = clusterNs - 30_000 * MILLI;
+        // In the 96 s since the cancel was made, cluster time has advanced by 90 s at least.
+        final long cutoffNs = clusterNs - 90_000 * MILLI + 35_000 * MILLI;
 
-        assertThat(ValidUntil.sparesAfterNs(deadlines.ofCancel(late))).isBetween(madeNs, clusterNs);
-        assertThat(deadlines.spares(late, madeNs)).isFalse();
+        assertThat(ValidUntil.cutoffNs(deadlines.ofCancel(late))).isBetween(cutoffNs, clusterNs);
+        assertThat(deadlines.spares(late, cutoffNs)).isFalse();
         assertThat(deadlines.spares(late, clusterNs)).isTrue();
         assertThat(deadlines.spares(RequestTime.notBefore(late.epochMs()), clusterNs))
                 .isFalse();
@@ -63,11 +64,13 @@ class CommandDeadlinesTest {
         final long pausedNs = (nowMs - 60_000) * MILLI;
         final CommandDeadlines behind = new CommandDeadlines(() -> pausedNs, () -> -60_000, () -> 0, () -> version);
 
-        for (final RequestTime cancel : new RequestTime[] {late, RequestTime.ofClient(nowMs - 10_000)}) {
-            assertThat(ValidUntil.sparesAfterNs(behind.ofCancel(cancel))).isGreaterThanOrEqualTo(pausedNs);
+        for (final RequestTime cancel :
+                new RequestTime[] {RequestTime.ofClient(nowMs - 59_000, 1), RequestTime.ofClient(nowMs - 10_000)}) {
+            assertThat(ValidUntil.cutoffNs(behind.ofCancel(cancel)))
+                    .isGreaterThanOrEqualTo(pausedNs + ProtocolLimits.MAX_WINDOW_NS);
             assertThat(behind.spares(cancel, pausedNs)).isFalse();
         }
-        assertThat(behind.spares(RequestTime.ofClient(nowMs - 90_000), pausedNs))
+        assertThat(behind.spares(RequestTime.ofClient(nowMs - 120_000), pausedNs))
                 .isTrue();
     }
 

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.gateway.core.orders.CommandWindow.Slots.Kind;
 import org.junit.jupiter.api.Test;
 
 class CommandWindowTest {
@@ -21,7 +22,7 @@ class CommandWindowTest {
     void shouldNotCountByFirmUntilTheWindowIsFull() {
         for (; inFlight < SIZE; inFlight++) {
             assertThat(window.refuses(MASTER, 1)).isFalse();
-            assertThat(window.tryTake(MASTER, 1, false, false)).isSameAs(CommandWindow.UNCOUNTED);
+            assertThat(window.tryTake(MASTER, 1, false, false).kind()).isEqualTo(Kind.COMMON);
         }
         assertThat(lookups).isZero();
     }
@@ -49,7 +50,7 @@ class CommandWindowTest {
     private int floodWithOrders(final long account) {
         final int before = inFlight;
         while (!window.refuses(account, 1)) {
-            assertThat(window.tryTake(account, 1, false, false)).isNotNull();
+            assertThat(window.tryTake(account, 1, false, false).kind()).isNotEqualTo(Kind.REFUSED);
             inFlight++;
         }
         return inFlight - before;
@@ -58,7 +59,7 @@ class CommandWindowTest {
     /** Sends commands that are exempt from overload. */
     private int floodUnchecked(final long account, final boolean reducesRisk) {
         final int before = inFlight;
-        while (window.tryTake(account, 1, reducesRisk, false) != null) {
+        while (window.tryTake(account, 1, reducesRisk, false).kind() != Kind.REFUSED) {
             inFlight++;
         }
         return inFlight - before;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,9 +19,9 @@ class FirmLimitsTest {
     @Test
     void shouldShareOrdersASecond() {
         final OrderRateLimit limit = new OrderRateLimit(100, 1, keys::firmOf, () -> 0);
-        assertThat(limit.tryAdmit(2001, 1)).isTrue();
-        assertThat(limit.tryAdmit(2002, 1) && limit.tryAdmit(1001, 1)).isFalse();
-        assertThat(limit.tryAdmit(1002, 1)).isTrue();
+        assertThat(limit.tryAdmit(2001, 1)).isEqualTo(Admission.ADMITTED);
+        assertThat(List.of(limit.tryAdmit(2002, 1), limit.tryAdmit(1001, 1))).contains(Admission.FIRM_RATE_LIMITED);
+        assertThat(limit.tryAdmit(1002, 1)).isEqualTo(Admission.ADMITTED);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.rest.Endpoints;
 import io.unidatum.exchange.gateway.protocol.rest.HealthEndpoint;
@@ -41,16 +42,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends orders to an overloaded REST server. The router has an admission of its own that is not overloaded, and the
- * orders are malformed. Status 503 therefore shows an early refusal, and 400 that the order reached its endpoint.
+ * Sends orders to an overloaded REST server. The orders name an unknown symbol, so they never reach the admission
+ * behind the router. Status 503 therefore shows an early refusal, and 404 that the order reached its endpoint.
  */
 class HttpOverloadTest {
     private static final String HOST = "127.0.0.1";
     private static final long ACCOUNT = 1_001;
     private static final String TEST_ACCOUNT = "X-Test-Account: " + ACCOUNT;
-    private static final String BODY = "order";
+    private static final String BODY = "{\"symbol\":\"NO/SUCH\",\"side\":\"buy\",\"quantity\":1,\"price\":1}";
     private static final String REFUSED = "HTTP/1.1 503";
-    private static final String ROUTED = "HTTP/1.1 400";
+    private static final String ROUTED = "HTTP/1.1 404";
     private static final String LENGTH = "content-length: ";
 
     private final AtomicLong nowNs = new AtomicLong();
@@ -77,7 +78,7 @@ class HttpOverloadTest {
         keys.put(new ApiKeyView(42, ACCOUNT, 1, true, true, false, true));
         final Caller caller = Caller.ofTestAccount(ACCOUNT);
         final RequestId inDoubt = RequestId.of(caller, "in-doubt");
-        admission.admit(new CommandOrigin(caller, inDoubt, 0), Access.TRADE, 1, inDoubt.fingerprint());
+        admission.admit(caller, Access.TRADE, OrderAdmission.Source.HTTP, 1, inDoubt.fingerprint(), null, 0);
         backlog.onRequest();
         for (int i = 0; i <= OrderBacklog.WARM_UP_RESPONSES; i++) {
             backlog.onRequest();
@@ -180,9 +181,13 @@ class HttpOverloadTest {
     }
 
     private RestVerticle server() {
-        final OrderAdmission ofRouter = new OrderAdmission(
-                keys, rateLimit, new OrderBacklog(0, nowNs::get), (account, count) -> isRouterOverloaded, nowNs::get);
-        final OrderService orders = new OrderService(null, ofRouter, null, null, null);
+        final InstrumentDirectory instruments = new InstrumentDirectory();
+        instruments.replace(List.of(PreviewMarket.INSTRUMENT));
+        instruments.completeWhen(() -> {
+            admission.require(isRouterOverloaded ? Admission.OVERLOADED : Admission.ADMITTED, Access.TRADE);
+            return true;
+        });
+        final OrderService orders = new OrderService(new OrderParser(instruments), null, null, null);
         final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);
         return new RestVerticle(

@@ -1,19 +1,19 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class OrderAdmissionTest {
     private static final Caller CALLER = Caller.ofTestAccount(1_001);
-    private static final String ADMITTED = "admitted";
-    private static final String OVERLOADED = "OVERLOADED";
+    private static final Admission ADMITTED = Admission.ADMITTED;
+    private static final Admission OVERLOADED = Admission.OVERLOADED;
 
     private long nowNs;
     private boolean isWindowFull;
@@ -28,8 +28,10 @@ class OrderAdmissionTest {
 
         assertThat(order(origin("new"))).isEqualTo(OVERLOADED);
         assertThat(order(origin("new"))).isEqualTo(OVERLOADED);
-        assertThat(admission.tryCount(CALLER)).isFalse();
-        assertThatThrownBy(() -> admission.admitTest(CALLER)).hasMessageContaining(OVERLOADED);
+        for (final Source source : List.of(Source.HTTP, Source.TEST)) {
+            assertThat(admission.admit(CALLER, Access.TRADE, source, 1, OrderAdmission.NO_FINGERPRINT, null, 0))
+                    .isEqualTo(OVERLOADED);
+        }
         assertThat(rateLimit.gatewayQuota().used()).isZero();
     }
 
@@ -92,7 +94,7 @@ class OrderAdmissionTest {
         for (int i = 0; i < 100; i++) {
             final CommandOrigin origin = new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0);
             if (!admission.isExcess(origin)) {
-                admission.admit(origin, Access.TRADE, 1, origin.requestId().fingerprint());
+                assertThat(verdict(admission, origin, Access.TRADE, 1)).isEqualTo(ADMITTED);
                 admitted++;
             }
         }
@@ -115,17 +117,18 @@ class OrderAdmissionTest {
         assertThat(backlog.refuses()).isTrue();
     }
 
-    private String order(final CommandOrigin origin) {
+    private Admission order(final CommandOrigin origin) {
         return verdict(origin, Access.TRADE, 1);
     }
 
-    private String verdict(final CommandOrigin origin, final Access access, final int orders) {
-        try {
-            admission.admit(origin, access, orders, origin.requestId().fingerprint());
-            return ADMITTED;
-        } catch (final ApiException ex) {
-            return ex.error().code();
-        }
+    private Admission verdict(final CommandOrigin origin, final Access access, final int orders) {
+        return verdict(admission, origin, access, orders);
+    }
+
+    private static Admission verdict(
+            final OrderAdmission admission, final CommandOrigin origin, final Access access, final int orders) {
+        final long fingerprint = origin.requestId().fingerprint();
+        return admission.admit(origin.caller(), access, Source.of(origin), orders, fingerprint, null, 0);
     }
 
     private static CommandOrigin origin(final String key) {

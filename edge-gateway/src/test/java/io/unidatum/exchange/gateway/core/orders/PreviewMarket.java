@@ -9,6 +9,7 @@ import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.protocol.CommandEncoder;
@@ -83,6 +84,8 @@ public final class PreviewMarket {
     OrderVerdict test(final long account, final OrderSpec order) {
         final EncodedCommand.Header header = new EncodedCommand.Header(
                 new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0),
+                Access.TRADE,
+                1,
                 timeNs,
                 timeNs,
                 CommandIdentity.REQUEST_ID);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,8 @@ class InputAgeTest {
     private static final long PAUSE = 36_000;
 
     private long nowNs;
-    private final StallClock loop = new StallClock(() -> nowNs);
+    private int sockets;
+    private final PauseDetector loop = new PauseDetector(() -> nowNs);
     private final InputAge socket = pipelined();
 
     @Test
@@ -28,7 +30,7 @@ class InputAgeTest {
         run(5_000);
         pause(PAUSE);
         assertThat(age(socket)).isEqualTo(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         assertThat(age(socket)).isEqualTo(PAUSE);
     }
 
@@ -36,7 +38,7 @@ class InputAgeTest {
     void shouldCountAPauseUntilAMarkFromAfterItIsEchoed() {
         final long earlier = socket.mark();
         pause(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         assertThat(sendFor(60_000, socket)).isEqualTo(PAUSE);
 
         socket.onEcho(earlier);
@@ -53,7 +55,7 @@ class InputAgeTest {
     @Test
     void shouldTrustAClientThatNeverEchoesOnceItHasBeenQuiet() {
         pause(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         run(1_000);
         assertThat(age(socket)).isEqualTo(PAUSE);
         run(2_200);
@@ -63,17 +65,17 @@ class InputAgeTest {
     @Test
     void shouldNotMistakeASecondPauseForQuiet() {
         pause(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         age(socket);
         pause(3_000);
-        loop.tick();
+        loop.tick(sockets);
         assertThat(age(socket)).isEqualTo(PAUSE + 3_000);
     }
 
     @Test
     void shouldNotLetAShortPauseGrowOnABusyConnection() {
         pause(1_500);
-        loop.tick();
+        loop.tick(sockets);
         assertThat(sendFor(600_000, socket)).isEqualTo(1_500);
     }
 
@@ -90,11 +92,28 @@ class InputAgeTest {
     @Test
     void shouldCountAPauseAgainstTheAcceptBacklogOnly() {
         pause(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         run(1_000);
         assertThat(age(new InputAge(loop))).isEqualTo(PAUSE);
         run(1_200);
         assertThat(age(new InputAge(loop))).isZero();
+    }
+
+    @Test
+    void shouldChargeANewConnectionOfASlowLoopOnlyWithThePassesThatItCanHaveWaited() {
+        assertThat(ageAfterPassesOf(1_500)).isEqualTo(3 * 1_500);
+
+        // One poll returns 1,024 sockets at most.
+        sockets = 5_000;
+        assertThat(ageAfterPassesOf(1_500)).isEqualTo(7 * 1_500);
+    }
+
+    private long ageAfterPassesOf(final long duration) {
+        for (int pass = 0; pass < 20; pass++) {
+            loop.tick(sockets);
+            pause(duration);
+        }
+        return age(new InputAge(loop));
     }
 
     @Test
@@ -110,7 +129,7 @@ class InputAgeTest {
                 .writeInbound(LastHttpContent.EMPTY_LAST_CONTENT, LastHttpContent.EMPTY_LAST_CONTENT);
 
         pause(PAUSE);
-        loop.tick();
+        loop.tick(sockets);
         assertThat(age(inTurns)).isEqualTo(PAUSE);
         assertThat(sendFor(5_000, atOnce)).isEqualTo(PAUSE);
         assertThat(age(inTurns)).isZero();
@@ -127,17 +146,17 @@ class InputAgeTest {
     }
 
     private void run(final long duration) {
-        for (long elapsed = 0; elapsed < duration; elapsed += StallClock.TICK_MS) {
-            pause(StallClock.TICK_MS);
-            loop.tick();
+        for (long elapsed = 0; elapsed < duration; elapsed += PauseDetector.TICK_MS) {
+            pause(PauseDetector.TICK_MS);
+            loop.tick(sockets);
         }
     }
 
     /** Sends a message at every tick, and returns the age of the last. */
     private long sendFor(final long duration, final InputAge connection) {
-        for (long elapsed = 0; elapsed < duration; elapsed += StallClock.TICK_MS) {
+        for (long elapsed = 0; elapsed < duration; elapsed += PauseDetector.TICK_MS) {
             age(connection);
-            run(StallClock.TICK_MS);
+            run(PauseDetector.TICK_MS);
         }
         return age(connection);
     }

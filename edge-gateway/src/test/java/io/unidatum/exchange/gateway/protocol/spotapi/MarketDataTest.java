@@ -69,7 +69,7 @@ class MarketDataTest {
 
     private static JsonNode ask(
             final Function<Request, CompletableFuture<JsonNode>> question, final String parameters) {
-        return question.apply(new Request(Parameters.of(parameters, ""), null, Turn.NONE, command -> {}))
+        return question.apply(new Request(Parameters.of(parameters, ""), null, null, Turn.NONE, command -> {}))
                 .join();
     }
 

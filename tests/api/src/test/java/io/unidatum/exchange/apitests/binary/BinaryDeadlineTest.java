@@ -12,6 +12,7 @@ import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class BinaryDeadlineTest {
     private static final long ACCOUNT = 1001;
+    private static final long MILLI = 1_000_000;
 
     @Test
     void shouldExecuteLateCancelsAndSpareNewerOrdersOnceTheClusterCan() throws IOException {
@@ -47,11 +49,15 @@ class BinaryDeadlineTest {
                         .isEqualTo(RejectReason.EXPIRED_COMMAND);
                 assertThat(late(maker, 1, c -> c.cancelOrder().orderId(orderId)).rejectReason())
                         .isEqualTo(RejectReason.NONE);
-
+            }
+            exchange.awaitSeen(exchange.commit(TestCommands.setEncodingVersion(EncodingVersions.DEADLINES)));
+            try (RawMaker maker = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS);
+                    RawMaker other = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS)) {
                 final long olderNs = place(maker, "older").time();
-                exchange.awaitSeen(exchange.commit(TestCommands.setEncodingVersion(EncodingVersions.DEADLINES)));
+                await().until(() -> System.currentTimeMillis() > olderNs / MILLI + 10);
                 place(maker, "newer");
-                final CommandOutcomeDecoder cancelled = late(maker, olderNs, CommandEncoder::massCancel);
+                final long validUntil = olderNs + 5 * MILLI - ProtocolLimits.MAX_WINDOW_NS;
+                final CommandOutcomeDecoder cancelled = late(other, validUntil, CommandEncoder::massCancel);
 
                 assertThat(cancelled.rejectReason()).isEqualTo(RejectReason.NONE);
                 assertThat(cancelled.lastSequence()).isPositive().isEqualTo(cancelled.firstSequence());

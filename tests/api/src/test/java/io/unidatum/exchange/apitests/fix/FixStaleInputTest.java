@@ -145,7 +145,7 @@ class FixStaleInputTest {
             final String orderId = RawFixClient.field(client.read("8"), 37);
 
             sendAt(client, -60, "35=q|", "11=all" + name + "|530=7|");
-            assertThat(client.read("r")).contains("|533=0|", "spared 1 newer");
+            assertThat(client.read("r")).contains("|531=0|", "|533=0|", "newer orders were left open");
             sendAt(client, -60, "35=F|", "11=one" + name + "|37=" + orderId + "|");
             assertThat(client.read("8")).contains("|150=4|");
         }

@@ -213,18 +213,18 @@ class MarketLifeTest {
             assertThat(fix.read("y")).contains("DECUSD").doesNotContain("GONE");
             assertThat(fixStatus(fix, "GONEUSD")).contains("|326=18|", "|58=delisted|");
         }
-        for (final String list : List.of(
-                SYMBOLS,
-                "/api/v1/market/tickers",
-                "/api/v3/exchangeInfo",
-                "/api/v3/ticker/price",
-                "/api/v1/account/fees")) {
+        for (final String list :
+                List.of(SYMBOLS, "/api/v1/market/tickers", "/api/v3/ticker/price", "/api/v1/account/fees")) {
             assertThat(alice.get(list).json().toString())
                     .as(list)
                     .contains("DEC")
                     .doesNotContain("GONE");
         }
         assertThat(spotMarket("GONEUSD").get("status").asText()).isEqualTo("BREAK");
+        assertThat(entry(alice.get("/api/v3/exchangeInfo").json().get("symbols"), "symbol", "GONEUSD"))
+                .isEqualTo(spotMarket("GONEUSD"));
+        assertThat(alice.get("/api/v3/exchangeInfo?symbolStatus=TRADING").json().toString())
+                .doesNotContain("GONE");
         assertThat(alice.get("/api/v1/orders/" + orderId).text("cancel_reason")).isEqualTo("delisted");
         await().untilAsserted(() -> {
             assertThat(alice.get("/api/v1/account/fills?symbol=GONE-USD").json().get("fills"))

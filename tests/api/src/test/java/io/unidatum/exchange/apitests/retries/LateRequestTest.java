@@ -54,15 +54,18 @@ class LateRequestTest {
             WS_NO_TIME                       | NETWORK | filled            | 2
             """;
 
-    /** Which orders stay open. "target" is older than the cancel, unless its id has been reused; "newer" is not. */
+    /**
+     * Which orders stay open. "target" is older than the cancel, unless its id has been reused; "newer" is not. Both
+     * precede the cancel's cut-off, after which {@code CancelRuleTest} places orders.
+     */
     private static final String CANCELS = """
-            routes                                       | delay   | named | mass  | named, id reused
-            REST REST_UNSIGNED WS WS_LATE_AUTH           | NETWORK | newer | newer | newer target
-            SPOT_REST SPOT_SIGNED                        | NETWORK | newer | newer | newer target
-            SPOT_SESSION SPOT_LATE_LOGON FIX BINARY      | NETWORK | newer | newer | newer target
-            REST WS WS_LATE_AUTH SPOT_SESSION            | CLOSED  | newer | newer | newer target
-            REST_NO_TIME WS_NO_TIME SPOT_SESSION_NO_TIME | PAUSE   | newer | none  | newer
-            REST_NO_TIME WS_NO_TIME                      | CLOSED  | newer | none  | newer
+            routes                                       | delay   | named | mass | named, id reused
+            REST REST_UNSIGNED WS WS_LATE_AUTH           | NETWORK | newer | none | newer
+            SPOT_REST SPOT_SIGNED                        | NETWORK | newer | none | newer
+            SPOT_SESSION SPOT_LATE_LOGON FIX BINARY      | NETWORK | newer | none | newer
+            REST WS WS_LATE_AUTH SPOT_SESSION            | CLOSED  | newer | none | newer
+            REST_NO_TIME WS_NO_TIME SPOT_SESSION_NO_TIME | PAUSE   | newer | none | newer
+            REST_NO_TIME WS_NO_TIME                      | CLOSED  | newer | none | newer
             """;
 
     /** Separates a cancel's time from the newer orders, by more than any error of the gateway's clock. */

@@ -265,17 +265,6 @@ class SpotApiStreamsTest {
         }
     }
 
-    @Test
-    void shouldTellAClientWithASlowClockThatItsMassCancelHasSparedEverything() {
-        assertThat(trader.send("POST", "order", limit("BUY", "1", "60", "")).status())
-                .isEqualTo(200);
-
-        final RestClient.Response response =
-                trader.sendAt(System.currentTimeMillis() - 300_000, "DELETE", "openOrders", "symbol=DEC32USD");
-
-        assertThat(SpotApiClient.code(response)).as("%s", response.json()).isEqualTo(-1021);
-    }
-
     private static JsonNode event(final WsClient client, final String type) {
         return client.next(message -> message.path("event").path("e").asText().equals(type))
                 .get("event");

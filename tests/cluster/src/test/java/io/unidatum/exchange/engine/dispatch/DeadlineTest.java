@@ -185,6 +185,51 @@ class DeadlineTest {
     }
 
     @Test
+    void shouldEndAllThatWasAcceptedUpToTheCutoff() {
+        exchange = opened(EncodingVersions.CUTOFFS);
+        final long late = exchange.now + SECOND;
+        exchange.pass(31 * SECOND - MILLI);
+        place("older");
+        exchange.pass(MILLI);
+        place("newer");
+
+        assertThat(send(0, late, MASS_CANCEL).leavesQuantity()).as("spared").isOne();
+
+        accept(exchange.trade(ALICE, c -> c.cancel(0, "newer")));
+        assertThat(exchange.machine.openOrderCount()).isZero();
+    }
+
+    @Test
+    void shouldReportASparedOrderAndExecuteTheRetryThatHasANewTime() {
+        exchange = opened(EncodingVersions.CUTOFFS);
+        final long late = window(100);
+        exchange.pass(31 * SECOND);
+        place("reused");
+        accept(exchange.trade(ALICE, c -> quote(c, bid("90"))));
+
+        assertThat(send(1, late, c -> c.cancel(0, "reused")).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
+        assertThat(send(2, late, DeadlineTest::quote).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
+        assertThat(exchange.machine.openOrderCount()).isEqualTo(2);
+
+        accept(send(1, window(100), c -> c.cancel(0, "reused")));
+        accept(send(2, window(100), DeadlineTest::quote));
+        assertThat(exchange.machine.openOrderCount()).isZero();
+    }
+
+    @Test
+    void shouldWithdrawAllQuotesIfOneIsOlderThanTheCutoff() {
+        exchange = opened(EncodingVersions.CUTOFFS);
+        accept(exchange.trade(ALICE, c -> quote(c, bid("90"))));
+        final long late = window(100);
+        exchange.pass(31 * SECOND);
+        accept(exchange.trade(ALICE, c -> quote(c, bid("90"), bid("91"))));
+
+        accept(send(0, late, DeadlineTest::quote));
+
+        assertThat(exchange.machine.openOrderCount()).isZero();
+    }
+
+    @Test
     void shouldExecuteALateKillSwitchInFull() {
         final long late = window(100);
         exchange.pass(SECOND);

@@ -18,7 +18,7 @@ import java.util.List;
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
 
-    private static final int NEWEST_ENCODING = 12;
+    private static final int NEWEST_ENCODING = 13;
 
     private final ModelExchange exchange;
     private final ModelState state;

@@ -27,8 +27,10 @@ final class ModelCancels {
         final CancelOrderDecoder d = command.read(new CancelOrderDecoder());
         final ModelAccount account = rules.account(command.account);
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
+        Rejected.when(order == null, RejectReason.UNKNOWN_ORDER);
         Rejected.when(
-                order == null || d.orderId() == 0 && command.spares(order, state.time), RejectReason.UNKNOWN_ORDER);
+                d.orderId() == 0 && command.spares(order, state),
+                state.encodingVersion >= 13 ? RejectReason.EXPIRED_COMMAND : RejectReason.UNKNOWN_ORDER);
         exchange.outcome.about(order);
         exchange.matching.cancel(order, command.role == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER);
     }
@@ -53,7 +55,7 @@ final class ModelCancels {
             return;
         }
         final CancelReason reason = operator ? CancelReason.OPERATOR : CancelReason.MASS_CANCEL;
-        final Predicate<ModelOrder> spared = o -> command.spares(o, state.time);
+        final Predicate<ModelOrder> spared = o -> command.spares(o, state);
         final Predicate<ModelOrder> hit = fits.and(spared.negate());
         exchange.outcome.leaves = state.accounts.values().stream()
                 .filter(each -> each == account || firm && each.master == account)

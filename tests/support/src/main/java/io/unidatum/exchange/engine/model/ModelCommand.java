@@ -122,14 +122,15 @@ final class ModelCommand {
         return hasWindow() ? (madeMs() + (validUntil & 0xffff)) * 1_000_000 : validUntil;
     }
 
-    /** Whether a cancel that is executed at the given time leaves an order open. */
-    boolean spares(final ModelOrder order, final long now) {
-        if (deadline() >= now) {
+    /** Whether a cancel that is executed now leaves an order open. */
+    boolean spares(final ModelOrder order, final ModelState state) {
+        if (deadline() >= state.time || hasWindow() && (validUntil >>> 59 & 1) == 0) {
             return false;
         }
-        return hasWindow()
-                ? (validUntil >>> 59 & 1) == 1 && order.acceptedTime / 1_000_000 > madeMs()
-                : order.acceptedTime > validUntil;
+        if (state.encodingVersion >= 13) {
+            return order.acceptedTime - deadline() > 30_000_000_000L;
+        }
+        return hasWindow() ? order.acceptedTime / 1_000_000 > madeMs() : order.acceptedTime > validUntil;
     }
 
     private long madeMs() {

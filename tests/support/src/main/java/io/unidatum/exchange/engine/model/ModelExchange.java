@@ -379,6 +379,7 @@ public final class ModelExchange implements ExchangeFacts {
         spending.announce();
         final boolean remembered = outcome.reason != RejectReason.MALFORMED
                 && outcome.reason != RejectReason.RATE_LIMITED
+                && outcome.reason != RejectReason.EXPIRED_COMMAND
                 && outcome.reason != RejectReason.ORDER_ENTRY_SUSPENDED
                 && outcome.reason != RejectReason.OVERLOADED
                 && outcome.reason != RejectReason.DEPOSIT_NOT_CHECKED

@@ -66,8 +66,11 @@ final class ModelMassQuotes {
         checkShape(quotes);
         final List<ModelOrder> present = state.orders(
                         o -> o.account == account && o.instrument == instrument && o.massQuote)
-                .filter(o -> !command.spares(o, state.time))
+                .filter(o -> state.encodingVersion >= 13 || !command.spares(o, state))
                 .toList();
+        Rejected.when(
+                !present.isEmpty() && present.stream().allMatch(o -> command.spares(o, state)),
+                RejectReason.EXPIRED_COMMAND);
         final List<ModelOrder> levels = List.copyOf(quotes);
         quotes.removeIf(q -> skips && instrument.status != InstrumentStatus.AUCTION && wouldTake(q, present));
         final long skipped = bits(levels, q -> !quotes.contains(q));

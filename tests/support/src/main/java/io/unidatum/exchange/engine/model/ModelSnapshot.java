@@ -378,7 +378,7 @@ final class ModelSnapshot {
      */
     private int snapshotVersion() {
         return state.encodingVersion >= 7
-                ? state.encodingVersion - 2
+                ? Math.min(state.encodingVersion, 12) - 2
                 : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
     }
 

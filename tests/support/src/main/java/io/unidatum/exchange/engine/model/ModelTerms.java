@@ -2,6 +2,8 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import io.unidatum.exchange.sbe.common.OrderPlace;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentTermsDecoder;
 import java.math.BigInteger;
@@ -47,7 +49,7 @@ final class ModelTerms {
         }
         exchange.cancels.cancelAll(lost::contains, CancelReason.MARKET_CHANGED);
         exchange.lists.catchUp();
-        open.stream().filter(o -> !lost.contains(o)).forEach(o -> moveProtection(o, tick));
+        open.stream().filter(o -> !lost.contains(o)).forEach(o -> movePrices(o, tick));
         instrument.tick = tick;
         instrument.lot = lot;
         instrument.minNotional = minNotional;
@@ -73,12 +75,47 @@ final class ModelTerms {
                 || lost.contains(exit) && (exit.partner == null || lost.contains(exit.partner));
     }
 
-    private static boolean fits(final ModelOrder order, final long tick, final long lot) {
+    private boolean fits(final ModelOrder order, final long tick, final long lot) {
         final long visible = order.isIceberg() ? order.visible : 0;
-        return Stream.of(order.stop, order.peak, order.trailingOffset, protection(order, tick))
+        return Stream.of(stop(order, tick), peak(order, tick), order.trailingOffset, price(order, tick))
                         .allMatch(price -> price % tick == 0)
                 && Stream.of(order.quantity, order.leaves, order.display, visible, order.firstLeg().promised)
                         .allMatch(quantity -> quantity % lot == 0);
+    }
+
+    private long price(final ModelOrder order, final long tick) {
+        if (state.encodingVersion < 13) {
+            return protection(order, tick);
+        }
+        return order.isMarketType() ? rounded(order, order.price, tick, !order.isBuy()) : order.price;
+    }
+
+    private long stop(final ModelOrder order, final long tick) {
+        if (state.encodingVersion < 13 || order.type != OrderType.TRAILING_STOP) {
+            return order.stop;
+        }
+        final long lower = rounded(order, order.stop, tick, false);
+        final boolean isReached = lower % tick != 0 || lower <= order.instrument.lastPrice;
+        return order.isBuy() && order.place == OrderPlace.WAITING && isReached
+                ? rounded(order, order.stop, tick, true)
+                : lower;
+    }
+
+    private long peak(final ModelOrder order, final long tick) {
+        return state.encodingVersion < 13 ? order.peak : rounded(order, order.peak, tick, false);
+    }
+
+    /** Rounds a price to one that is on both ticks. It stays as it is if no valid price lies in that direction. */
+    private static long rounded(final ModelOrder order, final long price, final long tick, final boolean isUp) {
+        final BigInteger common = commonTick(order, tick);
+        final BigInteger start = isUp ? Exact.of(price).add(common).subtract(BigInteger.ONE) : Exact.of(price);
+        final BigInteger result = start.divide(common).multiply(common);
+        return result.signum() == 0 || Exact.exceeds63Bits(result) ? price : result.longValueExact();
+    }
+
+    private static BigInteger commonTick(final ModelOrder order, final long tick) {
+        final BigInteger old = Exact.of(order.instrument.tick);
+        return old.multiply(Exact.of(tick)).divide(old.gcd(Exact.of(tick)));
     }
 
     /** Moves the price of a market order with a trigger towards it, to the nearest that is on both ticks. */
@@ -91,17 +128,28 @@ final class ModelTerms {
                 || order.stop % tick != 0) {
             return order.price;
         }
-        final BigInteger old = Exact.of(order.instrument.tick);
-        final long common =
-                old.multiply(Exact.of(tick)).divide(old.gcd(Exact.of(tick))).longValueExact();
+        final long common = commonTick(order, tick).longValueExact();
         return order.stop + (order.price - order.stop) / common * common;
     }
 
-    private void moveProtection(final ModelOrder order, final long tick) {
+    private void movePrices(final ModelOrder order, final long tick) {
         final OrderEventWriter.Before before = OrderEventWriter.Before.of(order);
-        order.price = protection(order, tick);
-        if (order.price != before.price()) {
-            exchange.orderEvents.amendedWaiting(order, before, true);
+        final long oldStop = order.stop;
+        order.price = price(order, tick);
+        order.stop = stop(order, tick);
+        order.peak = peak(order, tick);
+        if (order.price == before.price() && order.stop == oldStop) {
+            return;
         }
+        if (!order.rests()) {
+            exchange.orderEvents.amendedWaiting(order, before, true);
+            return;
+        }
+        if (order.stop == oldStop) {
+            exchange.orderEvents.amended(order, before, false);
+        } else {
+            exchange.orderEvents.amendedStopInBook(order, before);
+        }
+        exchange.matching.rest(order);
     }
 }

@@ -115,7 +115,7 @@ final class RiskCases {
     private static CostCase lateMassCancel(final int encoding) {
         final RejectReason expected = encoding < EncodingVersions.DEADLINES ? RejectReason.EXPIRED_COMMAND : NONE;
         return CostCase.of("late_mass_cancel_beside_own_orders", expected, MAKER, x -> c -> {
-            c.validUntil = ValidUntil.window(TimeUnit.NANOSECONDS.toMillis(EngineFixture.START) - 1_000, 1, true);
+            c.validUntil = ValidUntil.window(TimeUnit.NANOSECONDS.toMillis(EngineFixture.START) - 60_000, 1, true);
             return c.massCancel(0, Side.NULL_VAL);
         });
     }

@@ -51,6 +51,7 @@ public final class Reasons {
             case "UNKNOWN_SYMBOL", "AMBIGUOUS_SYMBOL", "UNKNOWN_INSTRUMENT" -> -1121;
             case "UNKNOWN_ORDER" -> -2013;
             case "ORDER_CLOSED", "CANCEL_RESTRICTED" -> -2011;
+            case "STALE_TIMESTAMP" -> -1021;
             case "RATE_LIMITED" -> -1015;
             case "IN_DOUBT" -> -1007;
             case "UNSUPPORTED" -> -1014;

@@ -6,7 +6,6 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.alias.Alias;
-import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
@@ -55,7 +54,7 @@ record OrderChanges(Core core) {
     void cancel(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
-        final RequestTimes.Stamp stamp = session.times().ofCancel(message);
+        final RequestTime time = session.times().ofCancel(message);
         final Target target = target(session, message);
         final Changes.Change change = new Changes.Change(number, target.now(), Execution.Kind.CANCELLED, name, null);
         final RequestAlias alias = new RequestAlias(session, Alias.Kind.CANCEL, name);
@@ -75,7 +74,6 @@ record OrderChanges(Core core) {
         final Target original = original(session, message);
 
         change(session, message, MsgType.ORDER_CANCEL_REQUEST, change, target, alias, () -> {
-            final RequestTime time = session.times().inTurn(stamp);
             if (!isPlain) {
                 final CompletableFuture<Found> checked = target.resolved()
                         .thenCompose(lookups::resolve)
@@ -220,7 +218,7 @@ record OrderChanges(Core core) {
         final Target target = target(session, message);
         final Target original = original(session, message);
         final AmendRequest terms = OrderReader.terms(message);
-        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
+        final RequestTime time = session.times().ofOrder(message);
         final Long renamed = session.ids().reportedAs(name);
         if (renamed != null && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
             reportStatus(session, number, message, type, renamed);
@@ -250,9 +248,8 @@ record OrderChanges(Core core) {
                     named.thenCompose(order -> requireMatch(session.lookups(), message, order, original)), found -> {
                         requireSame(message, found.known());
                         redirect(session, change, found.order());
-                        session.onSending(stamp);
-                        return core.entry()
-                                .amend(session.origin("change", name).at(stamp.time()), found.order(), terms);
+                        session.onSending();
+                        return core.entry().amend(session.origin("change", name).at(time), found.order(), terms);
                     });
         });
     }
@@ -292,21 +289,19 @@ record OrderChanges(Core core) {
         }
         final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : Side.NULL_VAL;
         final String name = message.getString(ClOrdID.FIELD);
-        final RequestTimes.Stamp stamp = session.times().ofCancel(message);
+        final RequestTime time = session.times().ofCancel(message);
         session.submit(
                 number,
                 () -> core.commands()
                         .massCancel(
-                                massCancelOrigin(session, message, name)
-                                        .at(session.times().inTurn(stamp)),
+                                massCancelOrigin(session, message, name).at(time),
                                 isAll ? 0 : instrument(message).instrumentId(),
                                 side,
                                 FixValues.isYes(message, Tags.SUB_ACCOUNTS)),
                 (result, error) -> session.respond(
                         number,
                         error == null
-                                ? Responses.massCancelled(
-                                        message, AccountCommands.cancelledBy(result), AccountCommands.sparedBy(result))
+                                ? Responses.massCancelled(message, result)
                                 : Responses.massCancelRejected(message, error)));
     }
 

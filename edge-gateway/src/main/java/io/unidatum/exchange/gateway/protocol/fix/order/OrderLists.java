@@ -54,7 +54,7 @@ final class OrderLists {
             throws FieldNotFound, IncorrectTagValue {
         final List<Group> entries = message.getGroups(NoOrders.FIELD);
         final String name = message.getString(Tags.CLIENT_LIST_ID);
-        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
+        final RequestTime time = session.times().ofOrder(message);
         final Placement placement;
         try {
             placement = once.placement(read(message, entries, name));
@@ -67,9 +67,8 @@ final class OrderLists {
         final ClientIdAliases aliases = session.lookups().aliases();
         final Alias alias = aliases.create(session.client().caller().account(), Alias.Kind.LIST, name);
         aliases.assign(alias, OrderRef.of(placement.orders().get(0).clientOrderId()));
-        final NewList handler =
-                new NewList(core.entry(), once, session, number, message, stamp.time(), name, alias, placement);
-        new PendingPlacement(session, message, stamp, placement, handler).start(number);
+        final NewList handler = new NewList(core.entry(), once, session, number, message, time, name, alias, placement);
+        new PendingPlacement(session, message, time, placement, handler).start(number);
     }
 
     private record NewList(

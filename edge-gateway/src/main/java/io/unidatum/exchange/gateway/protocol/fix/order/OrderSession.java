@@ -160,11 +160,10 @@ final class OrderSession {
     }
 
     /** Call just before an order or a replace is sent. Refuses it if it has outlived its session. Thread safe. */
-    void onSending(final RequestTimes.Stamp order) {
+    void onSending() {
         if (isWatchLost || isEnded && parts.clock().nanoTime() - endedNs > MAX_DRAIN_NS) {
             throw SESSION_ENDED.exception();
         }
-        times.onSending(order);
     }
 
     OpenLists lists() {

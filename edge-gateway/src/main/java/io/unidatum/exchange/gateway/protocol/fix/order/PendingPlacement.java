@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class PendingPlacement {
     private final OrderSession session;
     private final Repetition repetition;
     private final Placement placement;
-    private final RequestTimes.Stamp stamp;
+    private final RequestTime time;
     private final Handler handler;
     private final long receivedNs;
     private final CompletableFuture<Void> handled = new CompletableFuture<>();
@@ -80,11 +81,11 @@ final class PendingPlacement {
     PendingPlacement(
             final OrderSession session,
             final Message message,
-            final RequestTimes.Stamp stamp,
+            final RequestTime time,
             final Placement placement,
             final Handler handler) {
         this.session = session;
-        this.stamp = stamp;
+        this.time = time;
         this.repetition = Repetition.of(message);
         this.placement = placement;
         this.handler = handler;
@@ -134,7 +135,7 @@ final class PendingPlacement {
         if (!existing.isEmpty()) {
             return CompletableFuture.completedFuture(IdempotentOrders.Outcome.repeated(existing));
         }
-        if (repetition == Repetition.POSSIBLE_DUPLICATE && stamp.time().isLate(System.currentTimeMillis())) {
+        if (repetition == Repetition.POSSIBLE_DUPLICATE && time.isLate(System.currentTimeMillis())) {
             throw TOO_LATE.exception();
         }
         if (repetition == Repetition.POSSIBLE_DUPLICATE && wasInDoubt) {
@@ -145,7 +146,7 @@ final class PendingPlacement {
 
     private CompletableFuture<IdempotentOrders.Outcome> send() {
         session.requireReporting();
-        session.onSending(stamp);
+        session.onSending();
         isSent = true;
         if (repetition == Repetition.POSSIBLE_DUPLICATE) {
             session.onResentOrderPlaced();

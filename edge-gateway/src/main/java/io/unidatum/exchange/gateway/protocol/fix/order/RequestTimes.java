@@ -1,10 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.time.ZoneOffset;
+import java.util.function.LongUnaryOperator;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.OrigSendingTime;
@@ -12,67 +14,39 @@ import quickfix.field.SendingTime;
 
 /**
  * Derives the times of a session's requests from their headers. PossResend marks a new attempt, which has its own time.
- * PossDupFlag marks a copy of the first attempt, which keeps that one's. Messages are stamped on the connection's event
- * loop; the other methods are thread safe.
+ * PossDupFlag marks a copy of the first attempt, which keeps that one's. Confined to the connection's event loop, and
+ * to be called in the order of the messages.
  */
 final class RequestTimes {
     /** A client needs time to notice a lost connection and log on again, so a copy may start its window this late. */
     private static final long MAX_RESEND_DELAY_MS =
             OrderEntry.DEDUPLICATION_WINDOW.toMillis() - RequestTime.DEFAULT_WINDOW_MS;
 
-    /** The time allowed for an order to reach the book. The cancel behind it must not take it for a newer order. */
-    private static final long TRANSIT_MS = 1_000;
-
     private final FixClient client;
-    private volatile SentOrder lastOrder = new SentOrder(Long.MAX_VALUE, 0);
-
-    /** A request's time as the client first stated it, and as the gateway has corrected it. */
-    record Stamp(long statedMs, RequestTime time) {}
-
-    private record SentOrder(long statedMs, long sentMs) {}
+    private final ConnectionOrder order = new ConnectionOrder(LongUnaryOperator.identity());
 
     RequestTimes(final FixClient client) {
         this.client = client;
     }
 
-    /** Stamps a new order, a list or a replace. */
-    Stamp ofOrder(final Message message) throws FieldNotFound {
+    /** Returns the time of a new order, a list or a replace. */
+    RequestTime ofOrder(final Message message) throws FieldNotFound {
         final long statedMs = firstSentMs(message);
         final long windowMs = recvWindowMs(message);
         if (windowMs > 0) {
-            return new Stamp(statedMs, RequestTime.ofClient(client.toLocalMs(statedMs), windowMs));
+            return next(statedMs, windowMs);
         }
         final long startMs = Math.min(timeMs(message, SendingTime.FIELD), statedMs + MAX_RESEND_DELAY_MS);
-        return new Stamp(statedMs, RequestTime.ofClient(client.toLocalMs(startMs)));
+        return next(startMs, RequestTime.DEFAULT_WINDOW_MS);
     }
 
-    /** Stamps a cancel or mass cancel. It has no deadline, so RecvWindow does not apply. */
-    Stamp ofCancel(final Message message) throws FieldNotFound {
-        final long statedMs = firstSentMs(message);
-        // The order before a copy may have been sent over the previous connection.
-        final long transitMs = isCopy(message) ? TRANSIT_MS : 0;
-        return new Stamp(statedMs, RequestTime.ofClient(client.toLocalMs(statedMs) + transitMs));
+    /** Returns the time of a cancel or mass cancel. It does not expire, so RecvWindow does not apply. */
+    RequestTime ofCancel(final Message message) throws FieldNotFound {
+        return next(firstSentMs(message), RequestTime.DEFAULT_WINDOW_MS);
     }
 
-    /** Call when an order is passed on to the cluster. */
-    void onSending(final Stamp order) {
-        final long nowMs = System.currentTimeMillis();
-        if (!order.time().isLate(nowMs)) {
-            lastOrder = new SentOrder(order.statedMs(), nowMs);
-        }
-    }
-
-    /**
-     * Returns the time of a cancel whose turn has come. A late cancel spares the orders that were placed after its
-     * time, but it must end those that the client sent before it, even if they were delayed too.
-     */
-    RequestTime inTurn(final Stamp cancel) {
-        final SentOrder order = lastOrder;
-        if (order.statedMs() > cancel.statedMs()) {
-            return cancel.time();
-        }
-        final long epochMs = Math.max(cancel.time().epochMs(), order.sentMs() + TRANSIT_MS);
-        return RequestTime.ofClient(Math.min(epochMs, System.currentTimeMillis()));
+    private RequestTime next(final long clientMs, final long windowMs) {
+        return order.onRequest(client.caller().account(), RequestTime.ofClient(client.toLocalMs(clientMs), windowMs));
     }
 
     private static boolean isCopy(final Message message) {

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.RejectTable;
+import io.unidatum.exchange.gateway.core.orders.AccountCommands;
+import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Reasons;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
@@ -63,16 +66,19 @@ final class Responses {
         return explained(reject, error);
     }
 
-    static Message massCancelled(final Message request, final long count, final long spared) {
-        final Message report = FixValues.message(MsgType.ORDER_MASS_CANCEL_REPORT);
-        copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
-        report.setString(
-                MassCancelResponse.FIELD,
-                request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
-        report.setString(TotalAffectedOrders.FIELD, Long.toString(count));
-        if (spared > 0) {
-            report.setString(Text.FIELD, "this request was late, and has spared " + spared + " newer orders");
+    /** A mass cancel that has spared orders is reported as rejected, with the number of those that it has ended. */
+    static Message massCancelled(final Message request, final Receipt receipt) {
+        final Message report;
+        if (AccountCommands.sparedBy(receipt) > 0) {
+            report = massCancelRejected(request, RejectTable.SPARED);
+        } else {
+            report = FixValues.message(MsgType.ORDER_MASS_CANCEL_REPORT);
+            copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
+            report.setString(
+                    MassCancelResponse.FIELD,
+                    request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
         }
+        report.setString(TotalAffectedOrders.FIELD, Long.toString(AccountCommands.cancelledBy(receipt)));
         return report;
     }
 

@@ -31,7 +31,7 @@ final class SingleOrders {
 
     void place(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
-        final RequestTimes.Stamp stamp = session.times().ofOrder(message);
+        final RequestTime time = session.times().ofOrder(message);
         final Placement placement;
         try {
             placement = once.placement(reader.read(message));
@@ -40,8 +40,8 @@ final class SingleOrders {
             session.respond(number, Responses.orderRejected(message, ex.error()));
             return;
         }
-        final NewOrder order = new NewOrder(once, session, number, message, stamp.time(), placement);
-        new PendingPlacement(session, message, stamp, placement, order).start(number);
+        final NewOrder order = new NewOrder(once, session, number, message, time, placement);
+        new PendingPlacement(session, message, time, placement, order).start(number);
     }
 
     private record NewOrder(

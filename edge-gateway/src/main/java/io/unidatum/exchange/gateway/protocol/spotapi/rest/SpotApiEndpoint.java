@@ -5,10 +5,12 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
 import io.unidatum.exchange.gateway.protocol.rest.Reply;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
+import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;
@@ -73,7 +75,8 @@ public final class SpotApiEndpoint implements MountedApi {
                         ClientAddress.of(http, core.authenticator()),
                         operations.mayBeLate(operation),
                         notBeforeMs);
-        final var response = operations.execute(operation, new Request(parameters, signed, turn, onCommand));
+        final ConnectionOrder order = ClientChannel.of(http.connection()).order();
+        final var response = operations.execute(operation, new Request(parameters, signed, order, turn, onCommand));
         if (operation.access() == Access.TRADE) {
             http.response()
                     .putHeader(

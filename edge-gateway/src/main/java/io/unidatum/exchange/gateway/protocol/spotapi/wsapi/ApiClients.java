@@ -10,6 +10,7 @@ import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;
@@ -156,7 +157,8 @@ public final class ApiClients {
     }
 
     private static void logOn(final ApiClient client, final RequestInfo request, final Signatures.Signed logon) {
-        if (logon.caller().isSigned() && logon.time().isLate(System.currentTimeMillis())) {
+        final long nowMs = System.currentTimeMillis();
+        if (logon.caller().isSigned() && (logon.time().isLate(nowMs) || Signatures.isAhead(logon.time(), nowMs))) {
             client.onLateLogon(logon.caller(), logon.time());
             throw Signatures.stale();
         }
@@ -179,10 +181,11 @@ public final class ApiClients {
         final Signatures.Signed signed = operation.access() == Access.PUBLIC
                 ? null
                 : callerOf(client, operation, parameters, given, notBeforeMs);
+        final ConnectionOrder order = client.socket().channel().order();
         final Turn turn = begin(client, operation);
         final CompletableFuture<? extends JsonNode> response;
         try {
-            response = operations.execute(operation, new Request(parameters, signed, turn, command -> {}));
+            response = operations.execute(operation, new Request(parameters, signed, order, turn, command -> {}));
         } catch (final RuntimeException ex) {
             finish(client, turn);
             throw ex;

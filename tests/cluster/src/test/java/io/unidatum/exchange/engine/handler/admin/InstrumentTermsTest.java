@@ -17,6 +17,7 @@ import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.protocol.ProtocolLimits;
+import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
 import java.util.List;
@@ -83,6 +84,61 @@ class InstrumentTermsTest {
 
         market.assertEvents("amended 1 1 @ 115 in place", "tick 1 lot 0.01 minimum 0.00001");
         assertThat(market.available(TAKER, USD) - available).isEqualTo(d("0.501"));
+    }
+
+    @Test
+    void shouldRoundThePeaksAndTriggersOfTrailingStops() {
+        market.lastPrice("100.03");
+        accept(exchange.trade(MAKER, OrderMessage.trailing(SELL, "1", "5")));
+        accept(exchange.trade(MAKER, OrderMessage.trailingBy(SELL, "1", 50_000)));
+        accept(exchange.trade(TAKER, OrderMessage.trailing(BUY, "1", "5")));
+        accept(exchange.trade(TAKER, OrderMessage.trailing(BUY, "1", "5.5")));
+
+        assertThat(change("1", "0", "0").leavesQuantity())
+                .as("the offset of 5.5")
+                .isOne();
+
+        trade("96");
+        assertThat(market.take()).noneMatch(line -> line.startsWith("triggered"));
+        trade("95");
+        assertThat(market.take())
+                .filteredOn(line -> line.startsWith("triggered"))
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldNeitherTriggerATrailingBuyByRoundingNorHoldMoreForIt() {
+        market.lastPrice("100.03");
+        accept(exchange.trade(TAKER, OrderMessage.trailingBy(BUY, "1", 5_000)));
+        market.take();
+        final long available = market.available(TAKER, USD);
+
+        accept(change("1", "0", "0"));
+
+        market.assertEvents("amended 3 1 @ 110 in place", "tick 1 lot 0.01 minimum 0.00001");
+        assertThat(market.available(TAKER, USD)).isGreaterThan(available);
+        trade("101");
+        assertThat(market.take()).anyMatch(line -> line.startsWith("triggered 3"));
+    }
+
+    @Test
+    void shouldRoundTheProtectionPriceOfAStopLossThatHasJoinedAnAuction() {
+        market.lastPrice("100");
+        accept(exchange.trade(MAKER, OrderMessage.stop(SELL, "1", "101").flags(OrderFlag.PERSISTENT)));
+        market.set(InstrumentStatus.AUCTION);
+        market.take();
+
+        assertThat(change("1", "0", "0").leavesQuantity()).isZero();
+
+        assertThat(market.take()).anyMatch(line -> line.startsWith("rested 3") && line.contains("91"));
+    }
+
+    @Test
+    void shouldCancelAnOrderWhoseDerivedPriceWouldBecomeZero() {
+        market.lastPrice("100");
+        accept(exchange.trade(MAKER, OrderMessage.trailingBy(SELL, "1", 50_000)));
+
+        assertThat(change("100", "0", "0").leavesQuantity()).isOne();
     }
 
     @Test
@@ -153,6 +209,11 @@ class InstrumentTermsTest {
 
         assertThat(change("0.1", "0", "0").reason()).isEqualTo(RejectReason.BOOK_TOO_LARGE);
         accept(change("0", "0", "5"));
+    }
+
+    private void trade(final String price) {
+        market.sell("0.01", price);
+        market.buy("0.01", price);
     }
 
     private Response change(final String tick, final String lot, final String minNotional) {

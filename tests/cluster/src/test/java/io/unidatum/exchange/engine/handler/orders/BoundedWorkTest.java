@@ -96,7 +96,7 @@ class BoundedWorkTest {
         enable(EncodingVersions.LAST);
         market.sell("1", "100");
         final long sentMs = TimeUnit.NANOSECONDS.toMillis(exchange.now) + 1_000;
-        exchange.pass(5 * EngineFixture.SECOND);
+        exchange.pass(35 * EngineFixture.SECOND);
         for (int i = 0; i < 150; i++) {
             market.sell("1", "100");
         }
