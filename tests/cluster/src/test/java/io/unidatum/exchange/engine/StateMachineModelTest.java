@@ -97,6 +97,17 @@ class StateMachineModelTest {
         });
     }
 
+    @Test
+    @Slow
+    void shouldDoWhatTheModelDoesBeforeAndAfterCutoffsAreSwitchedOn() {
+        Property.tries(20).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.DEADLINES);
+            inputs.draw("before", Histories.upTo(200)).forEach(exchange::step);
+            exchange.switchOn(EncodingVersions.CUTOFFS);
+            inputs.draw("after", Histories.upTo(100)).forEach(exchange::step);
+        });
+    }
+
     /** A node that has restarted from a snapshot without public ids must arrive at the same ones. */
     @Test
     @Slow

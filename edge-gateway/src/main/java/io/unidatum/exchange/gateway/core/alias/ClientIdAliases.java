@@ -169,7 +169,7 @@ public final class ClientIdAliases implements AutoCloseable {
                     if (found == null || order.isOf(found)) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    core.entry().requireNotSpared(origin, found);
+                    core.entry().requireNotSpared(origin.time(), found);
                     final CommandOrigin second = CommandOrigin.ofSession(
                             origin.caller(), origin.requestId().part(1), origin.connectionId());
                     return send.apply(second.at(origin.time()), OrderRef.of(found.orderId()));

@@ -71,11 +71,6 @@ public final class AccountCommands {
         return receipt.leaves();
     }
 
-    /** Whether the cluster executes a late mass cancel without ending the orders after its cut-off. */
-    public boolean sparesNewerOrders() {
-        return sender.version().supportsDeadlines();
-    }
-
     /** Replaces all quotes in an instrument, and returns the resulting open quotes. */
     public CompletableFuture<Quotes> massQuote(final CommandOrigin origin, final QuoteRequest quote) {
         final EncodedCommand.Header header = quote.levels().isEmpty()

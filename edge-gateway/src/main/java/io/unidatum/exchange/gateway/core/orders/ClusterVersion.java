@@ -43,7 +43,8 @@ public final class ClusterVersion {
         return encodingVersion >= EncodingVersions.LASTING_STOPS;
     }
 
-    boolean supportsDeadlines() {
+    /** Whether the cluster enforces deadlines, and lets a late mass cancel spare newer orders. */
+    public boolean supportsDeadlines() {
         return encodingVersion >= EncodingVersions.DEADLINES;
     }
 }

@@ -24,7 +24,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>From encoding version 12 on, the state machine decides what is late. An older cluster has one time for both the
  * deadline and the end of its memory. That time is spent on the memory, and lateness is decided here.
  */
-final class CommandDeadlines {
+public final class CommandDeadlines {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int BLOCK_LENGTH = MessageHeaderDecoder.blockLengthEncodingOffset();
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
@@ -112,15 +112,17 @@ final class CommandDeadlines {
     }
 
     /**
-     * Does for a command of the binary port what {@link ConnectionOrder} does for a request. Does not allocate.
+     * Does for a command of the binary port what {@link ConnectionOrder} does for a request, and then
+     * {@linkplain #adaptToCluster adapts} it. Does not allocate.
      *
      * @param latestNs the result for the connection's previous command, or 0.
      */
-    long keepInOrder(final MutableDirectBuffer command, final int offset, final long latestNs) {
+    public long keepInOrder(final MutableDirectBuffer command, final int offset, final long latestNs) {
         final long validUntil = validUntil(command, offset);
         if (validUntil < latestNs && maySpare(command, offset)) {
             validUntil(command, offset, latestNs);
         }
+        adaptToCluster(command, offset);
         return Math.max(latestNs, Math.min(validUntil, clusterTimeNs.getAsLong()));
     }
 

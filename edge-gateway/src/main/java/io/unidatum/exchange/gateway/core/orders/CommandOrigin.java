@@ -7,51 +7,58 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
  * The caller, request id and connection of a command.
  *
  * @param connectionId logical connection whose loss cancels the command's orders, 0 for none.
- * @param isCounted whether its order has been counted by {@link OrderEntry#reserve}.
- * @param isReplayOnly whether the command only retrieves the outcome of an earlier attempt. It is never executed: if
- *     the cluster remembers no outcome, it is rejected as EXPIRED_COMMAND.
- * @param isFromSession whether it comes from a WebSocket or FIX session, which the {@link OrderBacklog} of HTTP clients
- *     does not hold up.
  * @param turn orders the command among those of the socket or HTTP/2 connection that it came from.
  * @param time gives the command its deadline. It is the origin's creation unless set with {@link #at}.
  */
 public record CommandOrigin(
-        Caller caller,
-        RequestId requestId,
-        long connectionId,
-        boolean isCounted,
-        boolean isReplayOnly,
-        boolean isFromSession,
-        Turn turn,
-        RequestTime time) {
-    public CommandOrigin(
-            final Caller caller, final RequestId requestId, final long connectionId, final boolean isCounted) {
-        this(caller, requestId, connectionId, isCounted, false, false, Turn.NONE, RequestTime.now());
+        Caller caller, RequestId requestId, long connectionId, Source source, Turn turn, RequestTime time) {
+    /** The source of a command, which determines the limits that apply to its orders. */
+    public enum Source {
+        /** An HTTP request, which the {@link OrderBacklog} can refuse. */
+        HTTP,
+        /** A test order. It is like an HTTP request, but has a rate limit of its own so as to displace no real one. */
+        TEST,
+        /** A WebSocket or FIX session, whose orders are refused only when the window is full. */
+        SESSION,
+        /** A session of the binary port, which watches its own key and has its own share of the window. */
+        BINARY,
+        /** A request for the outcome of an earlier attempt. It is never executed, and expires if there is none. */
+        REPLAY,
+        /** A charge in advance, by {@link OrderEntry#reserve}. Overload does not refuse it. */
+        ADVANCE,
+        /** A request whose order was charged in advance. It may be the second half of a replacement. */
+        COUNTED
     }
 
-    /** Creates an origin that has not been charged to the rate limit yet. */
+    public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId, final Source source) {
+        this(caller, requestId, connectionId, source, Turn.NONE, RequestTime.now());
+    }
+
+    /** Creates the origin of an HTTP request. */
     public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId) {
-        this(caller, requestId, connectionId, false);
+        this(caller, requestId, connectionId, Source.HTTP);
     }
 
     public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
-        return new CommandOrigin(caller, requestId, connectionId, false, false, true, Turn.NONE, RequestTime.now());
+        return new CommandOrigin(caller, requestId, connectionId, Source.SESSION);
     }
 
     public CommandOrigin inTurn(final Turn own) {
-        return own == turn
-                ? this
-                : new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, own, time);
+        return own == turn ? this : new CommandOrigin(caller, requestId, connectionId, source, own, time);
     }
 
     /** Returns a copy whose deadline follows from the given time. */
     public CommandOrigin at(final RequestTime made) {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, isReplayOnly, isFromSession, turn, made);
+        return new CommandOrigin(caller, requestId, connectionId, source, turn, made);
     }
 
     /** Returns a copy that can fetch the outcome of an earlier attempt, but cannot take effect itself. */
     public CommandOrigin replayOnly() {
-        return new CommandOrigin(caller, requestId, connectionId, isCounted, true, isFromSession, turn, time);
+        return new CommandOrigin(caller, requestId, connectionId, Source.REPLAY, turn, time);
+    }
+
+    public boolean isReplayOnly() {
+        return source == Source.REPLAY;
     }
 
     public long account() {

@@ -11,8 +11,8 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.orders.CommandWindow.Slots;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
@@ -83,30 +83,13 @@ public final class CommandSender {
         return new EncodedCommand.Header(origin, access, orders, validUntil, ofCancel, identity(origin));
     }
 
-    /** Whether a cancel must leave an order open that was accepted at the given cluster time. */
-    boolean spares(final CommandOrigin cancel, final long acceptedNs) {
-        return deadlines.spares(cancel.time(), acceptedNs);
-    }
-
-    /** Returns how much longer than the deduplication window the cluster remembers a request. */
-    long extraMemoryMs(final CommandOrigin origin) {
-        return version.supportsDeadlines() ? origin.time().windowMs() : 0;
-    }
-
-    /**
-     * Adjusts the validUntil of a pre-encoded cancel, so that it ends the orders that were sent before it.
-     *
-     * @param latestNs the result for the previous command of the same connection, or 0.
-     */
-    public long adjustIfCancel(final MutableDirectBuffer command, final int offset, final long latestNs) {
-        final long newLatestNs = deadlines.keepInOrder(command, offset, latestNs);
-        deadlines.adaptToCluster(command, offset);
-        return newLatestNs;
+    public CommandDeadlines deadlines() {
+        return deadlines;
     }
 
     private CommandIdentity identity(final CommandOrigin origin) {
         // The span of an HTTP request is joined to the later ones by the request id that the gateway has given it.
-        final boolean mayBeTraced = !origin.isFromSession() && roundTrips.isTracing();
+        final boolean mayBeTraced = origin.source() != Source.SESSION && roundTrips.isTracing();
         return origin.requestId().isRandom() && !mayBeTraced
                 ? CommandIdentity.GATEWAY_NUMBER
                 : CommandIdentity.REQUEST_ID;
@@ -121,7 +104,7 @@ public final class CommandSender {
      */
     CompletableFuture<CommandResult> send(final EncodedCommand command, final String clientOrderId) {
         final CommandOrigin origin = command.header().origin();
-        admit(command.header(), Source.of(origin), origin.requestId().fingerprint(), command.buffer());
+        admit(command.header(), origin.requestId().fingerprint(), command.buffer());
         return origin.turn().send(() -> submit(List.of(command), clientOrderId).get(0));
     }
 
@@ -132,7 +115,7 @@ public final class CommandSender {
      */
     List<CompletableFuture<CommandResult>> sendAll(
             final EncodedCommand.Header batch, final long fingerprint, final List<EncodedCommand> commands) {
-        admit(batch, Source.of(batch.origin()), fingerprint, null);
+        admit(batch, fingerprint, null);
         final CompletableFuture<List<CompletableFuture<CommandResult>>> sent =
                 batch.origin().turn().send(() -> CompletableFuture.completedFuture(submit(commands, null)));
         return IntStream.range(0, commands.size())
@@ -147,9 +130,9 @@ public final class CommandSender {
      */
     CompletableFuture<OrderVerdict> test(
             final Caller caller, final int orders, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
-        final CommandOrigin origin = new CommandOrigin(caller, RequestId.random(), 0);
+        final CommandOrigin origin = new CommandOrigin(caller, RequestId.random(), 0, Source.TEST);
         final EncodedCommand.Header header = header(origin, Access.TRADE, orders);
-        admit(header, Source.TEST, OrderAdmission.NO_FINGERPRINT, null);
+        admit(header, OrderAdmission.NO_FINGERPRINT, null);
         final EncodedCommand command = encoding.apply(header);
         if (minNotional.refuses(command.buffer(), 0)) {
             return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
@@ -169,14 +152,11 @@ public final class CommandSender {
         });
     }
 
-    private void admit(
-            final EncodedCommand.Header header,
-            final Source source,
-            final long fingerprint,
-            final DirectBuffer command) {
-        final Caller caller = header.origin().caller();
-        final Access access = header.access();
-        admission.require(admission.admit(caller, access, source, header.orders(), fingerprint, command, 0), access);
+    private void admit(final EncodedCommand.Header header, final long fingerprint, final DirectBuffer command) {
+        final CommandOrigin origin = header.origin();
+        final Admission result = admission.admit(
+                origin.caller(), header.access(), origin.source(), header.orders(), fingerprint, command, 0);
+        admission.require(result, header.access());
     }
 
     /** Sends admitted commands of one account, and returns their outcomes in order. */
@@ -279,11 +259,6 @@ public final class CommandSender {
             slots.release().run();
         }
         return isSubmitted ? Admission.ADMITTED : Admission.WINDOW_FULL;
-    }
-
-    /** Converts a recent cluster time to real time, in ns. */
-    long realTimeNs(final long clusterTimeNs) {
-        return deadlines.realTimeNs(clusterTimeNs);
     }
 
     /** Returns the estimated cluster time, in ns. */

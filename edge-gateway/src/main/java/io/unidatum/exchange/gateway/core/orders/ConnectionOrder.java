@@ -31,6 +31,7 @@ public final class ConnectionOrder {
         if (ownMs > latestMs) {
             latestMsByFirm.put(firm, ownMs);
         }
-        return latestMs > time.epochMs() ? time.cancellingAsOf(latestMs) : time;
+        return new RequestTime(
+                time.epochMs(), time.windowMs(), time.isFromClient(), Math.max(time.epochMs(), latestMs));
     }
 }

@@ -5,6 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -50,36 +51,6 @@ public final class OrderAdmission {
         boolean refuses(long account, int orders);
     }
 
-    /** The source of orders, which determines the limits that apply to them. */
-    enum Source {
-        /** An HTTP request, which the {@link OrderBacklog} can refuse. */
-        HTTP,
-        /** A test order. It is like an HTTP request, but has a rate limit of its own so as to displace no real one. */
-        TEST,
-        /** A WebSocket or FIX session, whose orders are refused only when the window is full. */
-        SESSION,
-        /** A session of the binary port, which watches its own key and has its own share of the window. */
-        BINARY,
-        /** A request that overload must not refuse, because it only asks for an outcome or reduces an order. */
-        EXEMPT,
-        /** A request whose order was charged in advance. It may be the second half of a replacement. */
-        COUNTED;
-
-        static Source of(final CommandOrigin origin) {
-            if (origin.isCounted()) {
-                return COUNTED;
-            }
-            if (origin.isReplayOnly()) {
-                return EXEMPT;
-            }
-            return origin.isFromSession() ? SESSION : HTTP;
-        }
-
-        private boolean hasBacklog() {
-            return this == HTTP || this == TEST;
-        }
-    }
-
     /**
      * Admits a command or a batch. The retry of an admitted one may exceed the rate limit, because the cluster will not
      * execute it again. It is also exempt from overload, which would hide the outcome of the first attempt.
@@ -113,7 +84,7 @@ public final class OrderAdmission {
         if (access == Access.TRADE && isExcess(account, source, orders, fingerprint)) {
             return Admission.OVERLOADED;
         }
-        if (access == Access.TRADE && source.hasBacklog() && backlog.isFull()) {
+        if (access == Access.TRADE && hasBacklog(source) && backlog.isFull()) {
             allowance.charge(account);
         }
 
@@ -130,8 +101,7 @@ public final class OrderAdmission {
 
     /** Whether an order would be refused with {@link #OVERLOAD}. This lets a server shed it before it is parsed. */
     public boolean isExcess(final CommandOrigin origin) {
-        return isExcess(
-                origin.account(), Source.of(origin), 1, origin.requestId().fingerprint());
+        return isExcess(origin.account(), origin.source(), 1, origin.requestId().fingerprint());
     }
 
     boolean hasAdmitted(final RequestId requestId) {
@@ -157,7 +127,7 @@ public final class OrderAdmission {
             case BATCH_TOO_LARGE ->
                 tooMany("at most " + rateLimit.accountLimit() + " orders a second: make the batch smaller");
             case FIRM_RATE_LIMITED ->
-                tooMany("your account may send " + rateLimit.perAccountPerSecond() + " orders a second: slow down");
+                tooMany("your account may send " + rateLimit.accountQuota(0).limit() + " orders a second: slow down");
             case GATEWAY_RATE_LIMITED ->
                 tooMany("the exchange accepts " + rateLimit.gatewayQuota().limit()
                         + " orders a second here: send it again in a moment");
@@ -176,9 +146,13 @@ public final class OrderAdmission {
     }
 
     private boolean isExcess(final long account, final Source source, final int orders, final long fingerprint) {
-        final boolean isFull = source.hasBacklog() && backlog.refuses() && !allowance.hasRoom(account)
-                || (source.hasBacklog() || source == Source.SESSION) && window.refuses(account, orders);
+        final boolean isFull = hasBacklog(source) && backlog.refuses() && !allowance.hasRoom(account)
+                || (hasBacklog(source) || source == Source.SESSION) && window.refuses(account, orders);
         return isFull && !recent.contains(fingerprint);
+    }
+
+    private static boolean hasBacklog(final Source source) {
+        return source == Source.HTTP || source == Source.TEST;
     }
 
     private Admission chargeRate(final long account, final Access access, final Source source, final int orders) {

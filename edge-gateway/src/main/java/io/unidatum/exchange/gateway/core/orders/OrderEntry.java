@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -130,8 +130,8 @@ public final class OrderEntry {
      *
      * @throws ApiException STALE_TIMESTAMP if the order was accepted after the cancel's cut-off.
      */
-    public void requireNotSpared(final CommandOrigin cancel, final OrderRecord found) {
-        if (sender.spares(cancel, found.createdNs())) {
+    public void requireNotSpared(final RequestTime cancel, final OrderRecord found) {
+        if (found.isOpen() && sender.deadlines().spares(cancel, found.createdNs())) {
             throw RejectTable.SPARED.exception();
         }
     }
@@ -252,7 +252,7 @@ public final class OrderEntry {
      * @throws ApiException if it cannot be placed now.
      */
     public void reserve(final Caller caller) {
-        admission.require(admitInAdvance(caller, Source.EXEMPT), Access.TRADE);
+        admission.require(admitInAdvance(caller, Source.ADVANCE), Access.TRADE);
     }
 
     /** As {@link #reserve}, but returns false if the rate limit is used up or the gateway is overloaded. */
@@ -275,14 +275,13 @@ public final class OrderEntry {
 
     /** Returns the number of seconds after which the cluster has forgotten a request that it has just answered. */
     int secondsRemembered(final CommandOrigin origin) {
-        return (int) DEDUPLICATION_WINDOW
-                .plusMillis(sender.extraMemoryMs(origin) + 999)
-                .toSeconds();
+        final long windowMs = version().supportsDeadlines() ? origin.time().windowMs() : 0;
+        return (int) DEDUPLICATION_WINDOW.plusMillis(windowMs + 999).toSeconds();
     }
 
     /** Converts a recent cluster time to real time, in ns, so that it can be compared with a client's. */
     long realTimeNs(final long clusterTimeNs) {
-        return sender.realTimeNs(clusterTimeNs);
+        return sender.deadlines().realTimeNs(clusterTimeNs);
     }
 
     /** Returns the estimated cluster time, in ns. */

@@ -75,10 +75,6 @@ public final class OrderRateLimit {
         return perAccountPerSecond > 0 ? Math.min(perSecond, perAccountPerSecond) : perSecond;
     }
 
-    int perAccountPerSecond() {
-        return perAccountPerSecond;
-    }
-
     /** Returns the gateway's quota, which all accounts share. */
     public Quota gatewayQuota() {
         return new Quota(perSecond, all.getAvailableTokens());

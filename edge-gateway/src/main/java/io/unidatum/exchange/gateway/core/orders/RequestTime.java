@@ -47,10 +47,6 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient, lon
         return notBefore(System.currentTimeMillis());
     }
 
-    RequestTime cancellingAsOf(final long timeMs) {
-        return new RequestTime(epochMs, windowMs, isFromClient, timeMs);
-    }
-
     /** Returns the time of the request's cancels. */
     RequestTime ofCancels() {
         return new RequestTime(cancelMs, windowMs, isFromClient, cancelMs);

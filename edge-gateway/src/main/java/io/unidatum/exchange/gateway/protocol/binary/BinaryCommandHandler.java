@@ -265,7 +265,7 @@ final class BinaryCommandHandler {
         for (int i = 0; i < count; i++) {
             CommandGate.stamp(
                     buffer, position, session.caller.account(), session.caller.apiKeyId(), session.connectionId);
-            session.latestDeadlineNs = sender.adjustIfCancel(buffer, position, session.latestDeadlineNs);
+            session.latestDeadlineNs = sender.deadlines().keepInOrder(buffer, position, session.latestDeadlineNs);
             final PendingResponse response = taken[i];
             response.session = session;
             response.requestIdHigh = CommandGate.requestIdHigh(buffer, position);

@@ -11,7 +11,9 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.Credentials;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.RequestId;
@@ -96,9 +98,10 @@ final class ApiRequest {
         final Caller caller = access.require(caller());
         final RequestId id = RequestId.of(caller, idempotencyKey);
         RequestTrace.onCommand(ctx, id);
-        final CommandOrigin origin = new CommandOrigin(caller, id, connectionId()).inTurn(turn);
-        return origin.at(
-                ClientChannel.of(ctx.request().connection()).order().onRequest(caller.account(), requestTime()));
+        final ConnectionOrder order =
+                ClientChannel.of(ctx.request().connection()).order();
+        return new CommandOrigin(
+                caller, id, connectionId(), Source.HTTP, turn, order.onRequest(caller.account(), requestTime()));
     }
 
     /** Must follow authentication. A signed request ignores the header, which a third party could have added. */

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  */
 record LateCancels(Core core) {
     boolean ofOrders(final ApiRequest request) {
-        return core.commands().sparesNewerOrders() || isValidAnd(request, valid -> valid.orderInQuery() != null);
+        return core.entry().version().supportsDeadlines() || isValidAnd(request, valid -> valid.orderInQuery() != null);
     }
 
     /** The batch's other entries are rejected by the cluster, because their deadline has passed. */
@@ -20,7 +20,7 @@ record LateCancels(Core core) {
     }
 
     boolean ofQuotes(final ApiRequest request) {
-        return core.commands().sparesNewerOrders()
+        return core.entry().version().supportsDeadlines()
                 && (!request.hasBody() || isValidAnd(request, valid -> RiskReducingJson.isEmptyQuote(valid.json())));
     }
 

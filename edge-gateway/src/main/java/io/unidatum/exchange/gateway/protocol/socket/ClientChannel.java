@@ -7,8 +7,6 @@ import io.netty.util.AttributeKey;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
-import io.unidatum.exchange.gateway.protocol.socket.ClientChannels.WatchedLoop;
-import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpConnection;
@@ -22,7 +20,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongUnaryOperator;
 
 /**
  * Tracks one TCP connection's share of the gateway's limits. It is attached to the Netty channel, which outlives
@@ -51,41 +48,30 @@ public final class ClientChannel {
     private volatile boolean isOutputLost;
     private volatile Runnable resumeReading = () -> {};
 
-    private ClientChannel(
+    /** Attaches itself to the channel, on whose event loop it must be created. */
+    ClientChannel(
             final Channel channel,
-            final PauseDetector loop,
+            final InputAge inputAge,
             final BufferBudget budget,
-            final WebSocketQuota webSockets,
-            final LongUnaryOperator firmOf) {
+            final WebSocketQuota.Share webSocket,
+            final ConnectionOrder order) {
         this.channel = channel;
-        inputAge = new InputAge(loop);
-        buffers = budget.open(this::abort);
-        webSocket = webSockets.open();
-        order = new ConnectionOrder(firmOf);
+        this.inputAge = inputAge;
+        this.buffers = budget.open(this::abort);
+        this.webSocket = webSocket;
+        this.order = order;
+        channel.attr(KEY).set(this);
+        channel.closeFuture().addListener(closed -> onClosed());
     }
 
-    /** Must be called on the channel's event loop. Repeating it, as after an upgrade to HTTP/2, changes nothing. */
-    static ClientChannel attach(
-            final Channel channel,
-            final WatchedLoop loop,
-            final BufferBudget budget,
-            final WebSocketQuota webSockets,
-            final LongUnaryOperator firmOf) {
-        if (channel.attr(KEY).get() == null) {
-            final ClientChannel client = new ClientChannel(channel, loop.pauses(), budget, webSockets, firmOf);
-            channel.attr(KEY).set(client);
-            loop.sockets().incrementAndGet();
-            channel.closeFuture().addListener(closed -> {
-                loop.sockets().decrementAndGet();
-                client.onClosed();
-            });
-        }
+    /** Returns null unless {@link ClientChannels} has registered the channel. */
+    static ClientChannel of(final Channel channel) {
         return channel.attr(KEY).get();
     }
 
     /** Returns the channel of a connection that {@link ClientChannels} has registered. */
     public static ClientChannel of(final HttpConnection connection) {
-        return ((ConnectionBase) connection).channel().attr(KEY).get();
+        return of(((ConnectionBase) connection).channel());
     }
 
     /**
@@ -93,19 +79,11 @@ public final class ClientChannel {
      * whose router wraps its sockets.
      */
     public static ClientChannel of(final ServerWebSocket socket) {
-        return ((WebSocketInternal) socket)
-                .channelHandlerContext()
-                .channel()
-                .attr(KEY)
-                .get();
+        return of(((WebSocketInternal) socket).channelHandlerContext().channel());
     }
 
     public static ClientChannel of(final NetSocket socket) {
-        return ((NetSocketInternal) socket)
-                .channelHandlerContext()
-                .channel()
-                .attr(KEY)
-                .get();
+        return of(((NetSocketInternal) socket).channelHandlerContext().channel());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.socket;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.settings.ConnectionLimits;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.duty.PauseDetector;
@@ -38,13 +39,9 @@ public final class ClientChannels {
     private final Map<EventLoop, WatchedLoop> loops = new ConcurrentHashMap<>();
 
     /** An event loop's pauses, and the number of its connections. */
-    record WatchedLoop(PauseDetector pauses, AtomicInteger sockets) {
+    private record WatchedLoop(PauseDetector pauses, AtomicInteger sockets) {
         WatchedLoop() {
             this(new PauseDetector(SystemNanoClock.INSTANCE), new AtomicInteger());
-        }
-
-        void tick() {
-            pauses.tick(sockets.get());
         }
     }
 
@@ -82,14 +79,21 @@ public final class ClientChannels {
 
     private static WatchedLoop startTicks(final EventLoop loop) {
         final WatchedLoop watched = new WatchedLoop();
-        loop.scheduleWithFixedDelay(watched::tick, 0, PauseDetector.TICK_MS, TimeUnit.MILLISECONDS);
+        final Runnable tick = () -> watched.pauses().tick(watched.sockets().get());
+        loop.scheduleWithFixedDelay(tick, 0, PauseDetector.TICK_MS, TimeUnit.MILLISECONDS);
         return watched;
     }
 
-    /** Registers a new connection, on its event loop. */
+    /** Registers a connection, on its event loop. Repeating this, as after an upgrade to HTTP/2, changes nothing. */
     public ClientChannel register(final Channel channel) {
-        return ClientChannel.attach(
-                channel, loops.getOrDefault(channel.eventLoop(), UNWATCHED), buffers, webSockets, firmOf);
+        if (ClientChannel.of(channel) != null) {
+            return ClientChannel.of(channel);
+        }
+        final WatchedLoop loop = loops.getOrDefault(channel.eventLoop(), UNWATCHED);
+        loop.sockets().incrementAndGet();
+        channel.closeFuture().addListener(closed -> loop.sockets().decrementAndGet());
+        final InputAge age = new InputAge(loop.pauses());
+        return new ClientChannel(channel, age, buffers, webSockets.open(), new ConnectionOrder(firmOf));
     }
 
     /**

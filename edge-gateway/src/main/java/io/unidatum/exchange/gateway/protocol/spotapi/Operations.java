@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.auth.Access;
-import io.unidatum.exchange.gateway.core.orders.AccountCommands;
+import io.unidatum.exchange.gateway.core.orders.ClusterVersion;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import java.util.HashMap;
@@ -21,11 +21,11 @@ public final class Operations {
     private final Map<String, Operation> routes = new HashMap<>();
     private final Map<String, Operation> methods = new HashMap<>();
     private final ClientIdAliases aliases;
-    private final AccountCommands commands;
+    private final ClusterVersion version;
 
     public Operations(final Core core, final ClientIdAliases aliases) {
         this.aliases = aliases;
-        this.commands = core.commands();
+        this.version = core.entry().version();
         addMarkets(new Rules(core), new LiveMarketData(core), new MarketHistory(core));
         final OrderListJson lists = new OrderListJson(aliases);
         final SpotOrderQueries orders = new SpotOrderQueries(core, aliases);
@@ -56,7 +56,7 @@ public final class Operations {
      * mass cancel qualifies only if the cluster then spares newer orders.
      */
     public boolean mayBeLate(final Operation operation) {
-        return operation.reducesRisk() && (commands.sparesNewerOrders() || operation != methods.get(CANCEL_ALL));
+        return operation.reducesRisk() && (version.supportsDeadlines() || operation != methods.get(CANCEL_ALL));
     }
 
     /** Checks the caller's permission and executes an operation. Errors are thrown or fail the future. */

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
@@ -82,7 +83,7 @@ public record Request(
         final RequestId whole = RequestId.of(caller, key);
         final RequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
-        return new CommandOrigin(caller, id, 0, isCounted).inTurn(turn).at(time);
+        return new CommandOrigin(caller, id, 0, isCounted ? Source.COUNTED : Source.HTTP, turn, time);
     }
 
     @Override

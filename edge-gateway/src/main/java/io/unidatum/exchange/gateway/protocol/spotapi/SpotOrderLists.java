@@ -7,7 +7,6 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
-import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.ListCancel;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
@@ -90,11 +89,10 @@ record SpotOrderLists(Core core, IdempotentOrders once, SpotOrderQueries orders,
                         throw SpotTrading.rejected();
                     }
                     final OrderRecord open = ListCancel.target(whole).orElseThrow(SpotTrading::rejected);
-                    final CommandOrigin origin = request.origin();
                     if (target.name().orderId() == 0) {
-                        core.entry().requireNotSpared(origin, whole.get(0));
+                        core.entry().requireNotSpared(request.time(), open);
                     }
-                    return core.entry().cancel(origin, OrderRef.of(open.orderId()));
+                    return core.entry().cancel(request.origin(), OrderRef.of(open.orderId()));
                 })
                 .thenCompose(cancelled -> whole(
                         request.account(),

@@ -178,22 +178,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 ? Failures.attempt(() -> aliases.cancel(request.origin(), target.name(), (origin, order) -> core.entry()
                         .cancel(origin, order, instrument)))
                 : found(request, target, restriction, restriction == null)
-                        .thenCompose(name -> unlessSpared(request, target, name))
                         .thenCompose(name -> core.entry().cancel(request.origin(), name, instrument));
-    }
-
-    /** The cluster never spares an order that is named by its id, so the gateway must do so where it chose that id. */
-    private CompletableFuture<OrderRef> unlessSpared(
-            final Request request, final SpotTarget target, final OrderRef found) {
-        if (found.orderId() == target.name().orderId() || !request.time().isLate(System.currentTimeMillis())) {
-            return CompletableFuture.completedFuture(found);
-        }
-        return core.readModel().orderNow(request.account(), found.orderId(), "").thenApply(known -> {
-            if (known != null) {
-                core.entry().requireNotSpared(request.origin(), known);
-            }
-            return found;
-        });
     }
 
     /** Cancels all orders in a market and lists the newest in the response. */
@@ -342,7 +327,12 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 }
                 // Unless this request has waited for earlier ones, one of them may be reusing a closed order's alias.
                 final boolean isCertain = known.isOpen() || aliases.lastGiven(account, name.clientOrderId()) != null;
-                return isCertain && !name.isOf(known) ? OrderRef.of(known.orderId()) : name;
+                if (!isCertain || name.isOf(known)) {
+                    return name;
+                }
+                // The cluster spares no order that is named by its id.
+                core.entry().requireNotSpared(request.time(), known);
+                return OrderRef.of(known.orderId());
             });
         });
     }

@@ -64,16 +64,7 @@ record ClientMessage(
                 "account",
                 "from_sequence"),
         /** Accepts all subscribe fields, so that clients can reuse that message with another type. */
-        UNSUBSCRIBE(
-                "channel",
-                "channels",
-                "symbol",
-                "symbols",
-                "depth",
-                "encoding",
-                "interval",
-                "account",
-                "from_sequence"),
+        UNSUBSCRIBE(SUBSCRIBE.fields.all().toArray(String[]::new)),
         /** Accepts a time field, so that clients can echo the server's heartbeat. */
         HEARTBEAT("time"),
         PING("time"),

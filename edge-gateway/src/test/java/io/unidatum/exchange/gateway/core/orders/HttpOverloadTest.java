@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.KeyCheck;
 import io.unidatum.exchange.gateway.core.auth.TestAccounts;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.rest.Endpoints;
@@ -78,7 +79,7 @@ class HttpOverloadTest {
         keys.put(new ApiKeyView(42, ACCOUNT, 1, true, true, false, true));
         final Caller caller = Caller.ofTestAccount(ACCOUNT);
         final RequestId inDoubt = RequestId.of(caller, "in-doubt");
-        admission.admit(caller, Access.TRADE, OrderAdmission.Source.HTTP, 1, inDoubt.fingerprint(), null, 0);
+        admission.admit(caller, Access.TRADE, Source.HTTP, 1, inDoubt.fingerprint(), null, 0);
         backlog.onRequest();
         for (int i = 0; i <= OrderBacklog.WARM_UP_RESPONSES; i++) {
             backlog.onRequest();

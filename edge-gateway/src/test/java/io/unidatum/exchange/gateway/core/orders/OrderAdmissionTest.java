@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission.Source;
+import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,8 @@ class OrderAdmissionTest {
     void shouldCompleteAReplacementThatBeganBeforeTheOverload() {
         overload();
 
-        assertThat(order(new CommandOrigin(CALLER, id("counted"), 0, true))).isEqualTo(ADMITTED);
+        assertThat(order(new CommandOrigin(CALLER, id("counted"), 0, Source.COUNTED)))
+                .isEqualTo(ADMITTED);
     }
 
     @Test
@@ -128,7 +129,7 @@ class OrderAdmissionTest {
     private static Admission verdict(
             final OrderAdmission admission, final CommandOrigin origin, final Access access, final int orders) {
         final long fingerprint = origin.requestId().fingerprint();
-        return admission.admit(origin.caller(), access, Source.of(origin), orders, fingerprint, null, 0);
+        return admission.admit(origin.caller(), access, origin.source(), orders, fingerprint, null, 0);
     }
 
     private static CommandOrigin origin(final String key) {

@@ -37,7 +37,7 @@ public final class Bootstrap {
     private static final String LEDGER = "ledger";
 
     /** The latest encoding version, with which a new exchange starts. */
-    static final int ENCODING_VERSION = EncodingVersions.DEADLINES;
+    static final int ENCODING_VERSION = EncodingVersions.CUTOFFS;
 
     /**
      * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,

@@ -10,11 +10,17 @@ import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class BootstrapTest {
+    @Test
+    void shouldStartANewExchangeWithTheNewestEncodingVersion() {
+        assertThat(Bootstrap.ENCODING_VERSION).isEqualTo(EncodingVersions.LAST);
+    }
+
     @Test
     void shouldLeaveTheNewestEncodingVersionToTheOperatorOfAnOlderExchange() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {

@@ -107,7 +107,7 @@ record OrderChanges(Core core) {
                 && !message.isSetField(ListID.FIELD)
                 && found.order().orderId() != 0) {
             // The cluster spares no order that a cancel names by its id.
-            core.entry().requireNotSpared(own, found.known());
+            core.entry().requireNotSpared(time, found.known());
         }
         final BiFunction<CommandOrigin, OrderRef, CompletableFuture<PlacedOrder>> send = (origin, order) -> {
             redirect(session, change, order);
