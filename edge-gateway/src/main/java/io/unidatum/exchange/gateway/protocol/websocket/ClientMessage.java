@@ -64,7 +64,7 @@ record ClientMessage(
                 "account",
                 "from_sequence"),
         /** Accepts all subscribe fields, so that clients can reuse that message with another type. */
-        UNSUBSCRIBE(SUBSCRIBE.fields.all().toArray(String[]::new)),
+        UNSUBSCRIBE(SUBSCRIBE),
         /** Accepts a time field, so that clients can echo the server's heartbeat. */
         HEARTBEAT("time"),
         PING("time"),
@@ -75,6 +75,10 @@ record ClientMessage(
 
         Kind(final String... own) {
             fields = KnownNames.of("type", "action", "id").and(own);
+        }
+
+        Kind(final Kind like) {
+            fields = like.fields;
         }
     }
 
