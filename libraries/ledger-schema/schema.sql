@@ -1974,6 +1974,20 @@ COMMENT ON TABLE partitions IS 'The partitions of each table. Remove old rows wi
 COMMENT ON COLUMN partitions.from_time IS 'First time in it; -infinity: the rows of before there were partitions';
 COMMENT ON COLUMN partitions.to_time IS 'First time behind it';
 
+CREATE TABLE payment_holds (
+  sequence bigint NOT NULL,
+  change_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  cause text,
+  author text,
+  changed_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (sequence, change_id),
+  CHECK (cause = ANY (ARRAY['restore'::text, 'unrepaired'::text]))
+);
+COMMENT ON TABLE payment_holds IS 'Each start and end of a hold on all payments. The row with the highest key applies';
+COMMENT ON COLUMN payment_holds.sequence IS 'The end of the journal at the time, which the ledger may not have reached';
+COMMENT ON COLUMN payment_holds.cause IS 'Null if the row ends a hold';
+COMMENT ON COLUMN payment_holds.author IS 'The operator who has resumed the exchange; null in all other rows';
+
 CREATE TABLE pending_indexes (
   name text NOT NULL,
   table_name text NOT NULL,
@@ -2283,6 +2297,16 @@ COMMENT ON COLUMN reconciliation_runs.complete_history IS 'False: only what came
 COMMENT ON COLUMN reconciliation_runs.sequence IS 'Event up to which the books'' own sums were looked at';
 COMMENT ON COLUMN reconciliation_runs.problem IS 'Why it could not be finished; null: it was';
 
+CREATE TABLE replaced_databases (
+  ended_at timestamp with time zone NOT NULL,
+  logins_compared_at timestamp with time zone,
+  reported_at timestamp with time zone,
+  PRIMARY KEY (ended_at)
+);
+COMMENT ON TABLE replaced_databases IS 'The databases from before a restore or takeover that "settlement adopt" has read';
+COMMENT ON COLUMN replaced_databases.logins_compared_at IS 'Null in the row that this migration adds. Databases that ended before that row were replaced by an earlier release';
+COMMENT ON COLUMN replaced_databases.reported_at IS 'A later "admin resume all" accepts the changes that are still lost';
+
 CREATE TABLE revenue_counted_firms (
   day date NOT NULL,
   scope text NOT NULL,
@@ -2410,6 +2434,7 @@ CREATE TABLE settlement_control (
   resume text,
   custody_mode text NOT NULL DEFAULT 'pooled'::text,
   resume_sequence bigint,
+  awaits_audit boolean NOT NULL DEFAULT false,
   PRIMARY KEY (only_row),
   CHECK ((resume <> ALL (ARRAY['SHOW'::text, 'ADOPT'::text])) OR resume_sequence IS NOT NULL),
   CHECK (custody_mode = ANY (ARRAY['pooled'::text, 'segregated'::text])),
@@ -2425,6 +2450,7 @@ COMMENT ON COLUMN settlement_control.stopped_at IS 'Null while settlement may ru
 COMMENT ON COLUMN settlement_control.resume IS 'Set by an operator once settlement has stopped: CONTINUE on the same chain, NEW_CHAIN to begin again on an empty one. SHOW and ADOPT are for ''exchange settlement adopt''';
 COMMENT ON COLUMN settlement_control.custody_mode IS 'pooled: accounts are spread over custody_wallets wallets; segregated: each account has its own. Fixed';
 COMMENT ON COLUMN settlement_control.resume_sequence IS 'The word waits until the ledger has this event of the journal: which withdrawals there are must be known';
+COMMENT ON COLUMN settlement_control.awaits_audit IS 'Settlement has resumed, but has not yet compared all wallets';
 
 CREATE TABLE settlement_external_flows (
   chain integer NOT NULL,
@@ -2688,12 +2714,14 @@ CREATE TABLE withdrawal_pauses (
   shortfall numeric(78,0) NOT NULL,
   paused_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
   covered_at timestamp with time zone,
+  account_id bigint,
   PRIMARY KEY (pause_id),
   CHECK (shortfall > 0::numeric)
 );
 COMMENT ON TABLE withdrawal_pauses IS 'Each has an item in held_items, and lasts until two operators release that';
 COMMENT ON COLUMN withdrawal_pauses.shortfall IS 'Asset units, 10^-8. Resuming accepts this amount until covered_at';
 COMMENT ON COLUMN withdrawal_pauses.covered_at IS 'When reconciliation first found the asset covered again';
+COMMENT ON COLUMN withdrawal_pauses.account_id IS 'The account whose balance is negative; null for a shortfall on chain';
 
 CREATE TABLE withdrawal_payouts (
   withdrawal_id bigint NOT NULL,
@@ -3104,6 +3132,16 @@ CREATE VIEW orders_decimal AS
      JOIN instruments i USING (instrument_id);
 COMMENT ON COLUMN orders_decimal.waits_in IS 'Of an open order: book, or trigger while it waits outside the book for its stop price, its entry or liquidity';
 
+CREATE VIEW payment_hold AS
+ SELECT cause, changed_at
+   FROM ( SELECT payment_holds.sequence, payment_holds.change_id, payment_holds.cause,
+            payment_holds.author, payment_holds.changed_at
+           FROM payment_holds
+          ORDER BY payment_holds.sequence DESC, payment_holds.change_id DESC
+         LIMIT 1) latest
+  WHERE cause IS NOT NULL;
+COMMENT ON VIEW payment_hold IS 'Has one row while all payments are held';
+
 CREATE VIEW position_differences AS
  SELECT account_id, instrument_id, COALESCE(p.quantity, 0::bigint) AS "position",
     COALESCE(t.quantity, 0::numeric) AS traded
@@ -3273,7 +3311,7 @@ CREATE VIEW withdrawal_differences AS
 COMMENT ON VIEW withdrawal_differences IS 'Open withdrawals that what is held does not cover, 10^-8; must be empty';
 
 CREATE VIEW withdrawal_pauses_open AS
- SELECT pause_id, asset, shortfall, paused_at, covered_at
+ SELECT pause_id, asset, shortfall, paused_at, covered_at, account_id
    FROM withdrawal_pauses p
   WHERE NOT (EXISTS ( SELECT
            FROM held_items h
@@ -3287,6 +3325,16 @@ CREATE VIEW withdrawals_decimal AS
     w.reason, w.requested_at, w.ended_at, w.beneficiary, w.reference
    FROM withdrawals w
      JOIN assets a USING (asset_id);
+
+CREATE VIEW paused_assets AS
+ SELECT withdrawal_pauses_open.asset
+   FROM withdrawal_pauses_open
+UNION
+ SELECT assets.name AS asset
+   FROM assets
+  WHERE (EXISTS ( SELECT
+           FROM payment_hold));
+COMMENT ON VIEW paused_assets IS 'No withdrawal of these assets may be paid, whether on a chain, by bank or by a custodian';
 
 CREATE VIEW trade_entries AS
  WITH booked AS NOT MATERIALIZED (

@@ -16,13 +16,18 @@ const open = (rows) => table('Withdrawals', ['Withdrawal', 'Account', '#Amount',
 const checked = ({ checks }) => table('Checks', ['Check', 'State', 'Decided by', 'About', ''], checks.filter(({ what }) => what !== 'customer').map((row) => [
   `${row.what} ${row.which.slice(0, 12)}`, label(row.state), row.by, linked(row.about), menu(`check of ${row.what} ${row.which}`, ...verdicts(row))]));
 
+const paused = ({ checks }) => {
+  const ids = checks.filter(({ what, state }) => what === 'withdrawal' && state === 'paused').map(({ which }) => which);
+  return ids.length > 0 && h('p', { role: 'alert' }, label('paused', 'stop'), ` Do not pay these withdrawals: ${ids.join(', ')}.`);
+};
+
 const instructions = (answer) => table('Deposit instructions', ['Asset', 'Customers see', 'Changed', ''], answer['deposit-instructions'].map(({ asset, text, author, time }) => [
   asset, h('pre', {}, text), [ageOf(time), hint(author)], menu(`instructions of ${asset}`, offer('Change', 'deposit-instructions', { ASSET: asset, '--text': '' }, { start: { '--text': text } }),
     offer('Remove', 'deposit-instructions', { ASSET: asset, '--remove': 'true' }))]), 'None: customers can deposit only on networks.');
 
 export const money = () => [
   section('Waiting for approval', h('div', { class: 'waiting' }, approvals(), h('p', { class: 'nothing' }, 'Nothing waits.'))),
-  section(['Open withdrawals', button(offer('Import payments', 'import')), button(offer('Book a deposit', 'deposit')), button(offer('Correct a balance', 'adjust'))], live('withdrawals', open)),
+  section(['Open withdrawals', button(offer('Import payments', 'import')), button(offer('Book a deposit', 'deposit')), button(offer('Correct a balance', 'adjust'))], seesCustomers() && live('checks', paused), live('withdrawals', open)),
   seesCustomers() && section('Checks of withdrawals and deposits', live('checks', checked)),
   section(['Deposit instructions', button(offer('Set instructions', 'deposit-instructions', { '--text': '' }))], live('deposit-instructions', instructions)),
 ];

@@ -305,7 +305,7 @@ groups:
         expr: exchange_withdrawals_paused > 0
         labels: {severity: page}
         annotations:
-          summary: 'A shortfall has paused the withdrawals of an asset'
+          summary: 'The withdrawals of an asset are paused'
           runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - alert: ReconciliationDifference
         expr: exchange_reconciliation_differences > 0

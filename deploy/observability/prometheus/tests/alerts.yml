@@ -229,7 +229,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: 'A shortfall has paused the withdrawals of an asset'
+              summary: 'The withdrawals of an asset are paused'
               runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
       - {alertname: WithdrawalsPaused, eval_time: 18m, exp_alerts: []}
 

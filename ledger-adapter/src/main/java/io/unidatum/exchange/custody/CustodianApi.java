@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.client.CommandFailedException;
+import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.JsonResponse;
@@ -81,7 +82,7 @@ final class CustodianApi implements HttpHandler {
         }
     }
 
-    private static JsonResponse respond(
+    private JsonResponse respond(
             final CustodianService books, final String method, final String path, final String body)
             throws SQLException {
         final boolean isChange = "POST".equals(method);
@@ -90,7 +91,8 @@ final class CustodianApi implements HttpHandler {
         }
         if ("GET".equals(method) && path.matches("withdrawals(\\?after=\\d{1,18})?")) {
             final int after = path.indexOf('=') + 1;
-            return books.withdrawals(after == 0 ? 0 : Long.parseLong(path.substring(after)));
+            final boolean isBehind = terms.current().map(Term::isBehind).orElse(true);
+            return books.withdrawals(after == 0 ? 0 : Long.parseLong(path.substring(after)), isBehind);
         }
         if (isChange && path.matches("withdrawals/\\d{1,18}")) {
             return books.end(Long.parseLong(path.substring(WITHDRAWALS.length() + 1)), object(body));

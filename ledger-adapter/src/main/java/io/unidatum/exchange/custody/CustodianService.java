@@ -49,6 +49,7 @@ final class CustodianService {
               to_char(w.requested_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"'), w.beneficiary, a.scale
             FROM withdrawals w JOIN assets a USING (asset_id)
             WHERE w.state = 1 AND a.name <> ALL (?) AND w.withdrawal_id > ?
+              AND a.name NOT IN (SELECT asset FROM paused_assets)
               AND (SELECT c.state FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id) = 'accepted'
               AND NOT EXISTS (SELECT FROM held_items h
                 WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text AND h.state <> 'released')
@@ -237,8 +238,15 @@ final class CustodianService {
         return JsonResponse.ok(Map.of("status", "credited", "deposit_id", depositId));
     }
 
-    /** Withdrawals that may be paid now, and that the exchange does not pay itself. */
-    JsonResponse withdrawals(final long after) throws SQLException {
+    /**
+     * Lists the withdrawals that may be paid now, and that the exchange does not pay itself.
+     *
+     * @param isBehind whether the ledger may lack old events, and so list withdrawals that were paid long ago.
+     */
+    JsonResponse withdrawals(final long after, final boolean isBehind) throws SQLException {
+        if (isBehind && !awaitLedger()) {
+            return notYet();
+        }
         database.byIndex(connection -> Sql.change(connection, REFUSE_REJECTED));
         final List<Map<String, Object>> open = database.byIndex(connection -> {
             Sql.execute(connection, AWAIT_STANDBY);

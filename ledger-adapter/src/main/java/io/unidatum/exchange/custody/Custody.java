@@ -173,10 +173,7 @@ public final class Custody implements LedgerCompanion {
         counting.measure(metrics);
         watchdogs.values().forEach(watchdog -> watchdog.measure(metrics));
         final HealthMetrics<CustodyHealth> fields = HealthMetrics.of(metrics, this::health);
-        fields.gauge(
-                "exchange_withdrawals_paused",
-                "Assets whose withdrawals a shortfall has paused",
-                CustodyHealth::pausedAssets);
+        fields.gauge("exchange_withdrawals_paused", "Assets whose withdrawals are paused", CustodyHealth::pausedAssets);
         for (final NetworkWatch watch : watches) {
             final String[] label = {"network", watch.name()};
             final HealthMetrics<NetworkHealth> network =

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Selects the withdrawals that a network must pay. A delayed withdrawal does not block others. Not thread safe. */
@@ -107,8 +108,8 @@ final class DueWithdrawals {
         rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
         owed.clear();
         final Map<Long, Integer> inFlight = inFlightByAccount();
-        final Set<String> paused =
-                rows.isEmpty() ? Set.of() : session.database().byIndex(WithdrawalPauses::assets);
+        final Predicate<String> isPaused =
+                rows.isEmpty() ? asset -> false : WithdrawalPauses.unpayable(session.database());
         if (!rows.isEmpty()) {
             session.refreshScales();
         }
@@ -118,7 +119,7 @@ final class DueWithdrawals {
                 continue;
             }
             owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
-            if (paused.contains(row.asset()) && row.refusal() == null && !row.is(HeldItem.State.REJECTED)) {
+            if (isPaused.test(row.asset()) && row.refusal() == null && !row.is(HeldItem.State.REJECTED)) {
                 continue;
             }
             if (due.size() < wallets.maxWithdrawals()

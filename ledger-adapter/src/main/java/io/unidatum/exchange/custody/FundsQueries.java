@@ -83,7 +83,7 @@ final class FundsQueries {
                 taken.id AS sent,
                 CASE WHEN w.state = 1 AND c.state = 'waiting' THEN 'waiting for the operator'
                   WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL
-                    AND a.name IN (SELECT asset FROM withdrawal_pauses_open) THEN 'withdrawals of this asset are paused'
+                    AND a.name IN (SELECT asset FROM paused_assets) THEN 'withdrawals of this asset are paused'
                   WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL THEN c.wait_reason
                   WHEN w.state = 1 AND taken.id IS NULL THEN 'waiting for the network to accept the payment'
                   ELSE w.reason END AS why

@@ -1,14 +1,15 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
-import io.unidatum.exchange.ledger.held.WithdrawalPauses.Pause;
 import io.unidatum.exchange.runtime.health.Diagnosis;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.agrona.concurrent.Agent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,7 @@ final class PauseWatch implements Agent {
     private final Database database;
     private final long intervalNs;
     private long nextNs = System.nanoTime();
-    private volatile List<Pause> pauses;
+    private volatile CustodyHealth health = CustodyHealth.INITIAL;
 
     PauseWatch(final Database database, final long intervalMs) {
         this.database = database;
@@ -29,15 +30,7 @@ final class PauseWatch implements Agent {
 
     /** Returns a health report that is degraded if withdrawals of any asset are paused. Thread safe. */
     CustodyHealth health() {
-        final List<Pause> known = pauses;
-        if (known == null) {
-            return CustodyHealth.INITIAL;
-        }
-        final Diagnosis diagnosis = known.isEmpty()
-                ? Diagnosis.UP
-                : Diagnosis.degraded(known.stream().map(Pause::text).collect(Collectors.joining("; "))
-                        + ". See 'exchange manual reconciliation#paused-withdrawals'");
-        return new CustodyHealth(diagnosis, known.size(), Map.of());
+        return health;
     }
 
     @Override
@@ -45,7 +38,7 @@ final class PauseWatch implements Agent {
         if (System.nanoTime() - nextNs >= 0) {
             nextNs = System.nanoTime() + intervalNs;
             try {
-                pauses = database.transact(WithdrawalPauses::open);
+                health = database.transact(PauseWatch::read);
             } catch (final SQLException ex) {
                 // Keep the last result, so that a database outage does not clear the alert. The ledger reports the
                 // outage itself.
@@ -58,5 +51,19 @@ final class PauseWatch implements Agent {
     @Override
     public String roleName() {
         return "withdrawal-pauses";
+    }
+
+    private static CustodyHealth read(final Connection connection) throws SQLException {
+        final List<String> reasons = new ArrayList<>();
+        PaymentHolds.current(connection).ifPresent(cause -> reasons.add(cause.text()));
+        WithdrawalPauses.open(connection).forEach(pause -> reasons.add(pause.text()));
+        if (reasons.isEmpty()) {
+            return new CustodyHealth(Diagnosis.UP, 0, Map.of());
+        }
+        return new CustodyHealth(
+                Diagnosis.degraded(
+                        String.join("; ", reasons) + ". See 'exchange manual reconciliation#paused-withdrawals'"),
+                WithdrawalPauses.assets(connection).size(),
+                Map.of());
     }
 }

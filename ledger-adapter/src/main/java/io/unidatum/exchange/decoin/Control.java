@@ -11,6 +11,7 @@ import java.sql.SQLException;
  * @param custodyWallets the number of custody wallets in pooled mode.
  * @param stopReason null unless settlement is stopped.
  * @param resume the operator's resume request; null if there is none.
+ * @param awaitsAudit whether settlement has resumed, and has not compared all wallets since.
  */
 record Control(
         int chain,
@@ -20,7 +21,8 @@ record Control(
         long nodeHeight,
         long lastTradeId,
         String stopReason,
-        Resume resume) {
+        Resume resume,
+        boolean awaitsAudit) {
     private static final String CREATE = """
             INSERT INTO settlement_control
               (chain, custody_mode, custody_wallets, clearing_wallets, node_height, last_trade_id)
@@ -28,14 +30,13 @@ record Control(
     private static final String LOAD = """
             SELECT chain, custody_mode, custody_wallets, clearing_wallets, node_height, last_trade_id, stop_reason,
               CASE WHEN resume_sequence IS NULL OR resume_sequence <= coalesce(
-                (SELECT sequence FROM journal_position WHERE consumer = 'ledger'), 0) THEN resume END
+                (SELECT sequence FROM journal_position WHERE consumer = 'ledger'), 0) THEN resume END, awaits_audit
             FROM settlement_control""";
-    private static final String STOP = """
-            UPDATE settlement_control SET stopped_at = coalesce(stopped_at, clock_timestamp()), stop_reason = ?,
-              resume = NULL, resume_sequence = NULL""";
+    private static final String STOP =
+            "UPDATE settlement_control SET stopped_at = coalesce(stopped_at, clock_timestamp()), stop_reason = ?, ";
     private static final String RESUMED = """
             UPDATE settlement_control SET stopped_at = NULL, stop_reason = NULL, resume = NULL, resume_sequence = NULL,
-              chain = ?, node_height = ?""";
+              awaits_audit = true, chain = ?, node_height = ?""";
 
     /** The ways in which an operator can resume a stopped settlement. */
     enum Resume {
@@ -89,7 +90,8 @@ record Control(
                 row.getLong(5),
                 row.getLong(6),
                 row.getString(7),
-                resume == null ? null : Resume.valueOf(resume));
+                resume == null ? null : Resume.valueOf(resume),
+                row.getBoolean(9));
     }
 
     /**
@@ -100,12 +102,22 @@ record Control(
         Sql.change(connection, "UPDATE settlement_control SET node_height = node_height");
     }
 
+    /** Stops settlement. A request to adopt may have arrived just now; removing it would report it as executed. */
     static void stop(final Connection connection, final String reason) throws SQLException {
-        Sql.change(connection, STOP, reason);
+        Sql.change(connection, STOP + "resume = CASE WHEN resume IN ('SHOW', 'ADOPT') THEN resume END", reason);
+    }
+
+    /** Ends the operator's request, with the reason why settlement stays stopped. */
+    static void stayStopped(final Connection connection, final String reason) throws SQLException {
+        Sql.change(connection, STOP + "resume = NULL, resume_sequence = NULL", reason);
     }
 
     static void resumed(final Connection connection, final int chain, final long nodeHeight) throws SQLException {
         Sql.change(connection, RESUMED, chain, nodeHeight);
+    }
+
+    static void audited(final Connection connection) throws SQLException {
+        Sql.change(connection, "UPDATE settlement_control SET awaits_audit = false");
     }
 
     static void nodeHeight(final Connection connection, final long height) throws SQLException {

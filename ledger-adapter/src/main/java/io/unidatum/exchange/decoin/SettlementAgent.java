@@ -228,7 +228,9 @@ public final class SettlementAgent implements Agent {
             wakeup.restFor(context.pollMs / WAKE_UPS_PER_POLL);
         }
         if (session.guard().verdict() != null && !stopped) {
-            stop(session.guard().verdict());
+            final String verdict = session.guard().verdict();
+            onStopped(verdict);
+            database.change(connection -> Control.stop(connection, verdict));
         }
         if (nowMs >= nextCheckMs) {
             nextCheckMs = nowMs + context.retryMs;
@@ -251,6 +253,9 @@ public final class SettlementAgent implements Agent {
             session.guard().stop(control.stopReason());
             stopped = true;
         }
+        if (!stopped && control.awaitsAudit() && session.isReady()) {
+            database.change(Control::audited);
+        }
         if (!stopped || session.inFlight() || control.resume() == null) {
             return 0;
         }
@@ -268,18 +273,18 @@ public final class SettlementAgent implements Agent {
             retryAtMs = 0;
         } else {
             session.guard().stayStopped(blocker);
-            stop(blocker);
+            onStopped(blocker);
+            database.change(connection -> Control.stayStopped(connection, blocker));
         }
         return 1;
     }
 
-    private void stop(final String reason) throws SQLException {
+    private void onStopped(final String reason) {
         stopped = true;
         LOGGER.error(
                 "settlement has stopped, trading continues: {}. See "
                         + "'exchange manual settlement#when-settlement-has-stopped'",
                 reason);
-        database.change(connection -> Control.stop(connection, reason));
     }
 
     private void fail(final long nowMs, final String message) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ final class BalanceRows {
             """;
 
     private final Map<Key, Row> rowByKey = new HashMap<>();
+    /** One negative balance of each asset that has any. A correct state machine produces none. */
+    private final Map<Integer, Key> negatives = new HashMap<>();
+
     private final ColumnArrays replaced = new ColumnArrays(5, REPLACE);
     private final ColumnArrays added = new ColumnArrays(4, ADD);
 
@@ -54,6 +58,7 @@ final class BalanceRows {
 
     void clear() {
         rowByKey.clear();
+        negatives.clear();
         replaced.clear();
         added.clear();
     }
@@ -69,16 +74,27 @@ final class BalanceRows {
             final Row row = rowByKey.get(key);
             if (row.isKnown) {
                 replaced.add(key.accountId, key.assetId, row.available, row.held, row.sequence);
+                if (row.available < 0 || row.held < 0) {
+                    negatives.putIfAbsent(key.assetId, key);
+                }
             } else {
                 added.add(key.accountId, key.assetId, row.available, row.sequence);
             }
         }
     }
 
-    /** Sends all rows as part of the connection's transaction. */
+    /**
+     * Sends all rows as part of the connection's transaction. A negative balance pauses its asset in the same
+     * transaction, so that no later withdrawal can be paid first.
+     */
     void write(final Connection connection) throws SQLException {
         replaced.execute(connection);
         added.execute(connection);
+        for (final Key key : negatives.values()) {
+            final Row row = rowByKey.get(key);
+            WithdrawalPauses.pauseForNegativeBalance(
+                    connection, key.accountId, key.assetId, Math.min(row.available, row.held));
+        }
     }
 
     private Row row(final long accountId, final int assetId) {

@@ -41,6 +41,8 @@ public final class LedgerAdapter implements AutoCloseable {
     /** How often to check whether an acknowledgement is due. */
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** How often to check whether a new term has caught up with the cluster. */
+    private static final long CATCH_UP_PARK_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** How long the lease's thread sleeps while it has no connection to listen on. */
     private static final long LEASE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -48,7 +50,7 @@ public final class LedgerAdapter implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_MS = 3_000;
 
     private final FaultListener faults;
-    private final Terms terms = new Terms();
+    private final Terms terms;
     private final LedgerStore store;
     private final LedgerWriter writer;
     private final LedgerHealthReporter health;
@@ -60,6 +62,7 @@ public final class LedgerAdapter implements AutoCloseable {
     private final AgentRunner followerRunner;
     private final AgentRunner writerRunner;
     private final AgentRunner acknowledgerRunner;
+    private final AgentRunner catchUpRunner;
     private final AgentRunner leaseRunner;
     private final CommandGateway cluster;
     private volatile HikariDataSource pool;
@@ -76,6 +79,7 @@ public final class LedgerAdapter implements AutoCloseable {
             final CommandGateway cluster) {
         this.context = context;
         this.cluster = cluster;
+        terms = new Terms(cluster != null);
         faults = new FaultListener(context.faultHandler);
         companions = List.copyOf(context.companions);
         final BatchExchange exchange = new BatchExchange();
@@ -120,6 +124,11 @@ public final class LedgerAdapter implements AutoCloseable {
                         SystemNanoClock.INSTANCE));
         acknowledgerRunner =
                 acknowledger == null ? null : runner(new SleepingIdleStrategy(ACKNOWLEDGER_PARK_NS), acknowledger);
+        catchUpRunner = cluster == null
+                ? null
+                : runner(
+                        new SleepingIdleStrategy(CATCH_UP_PARK_NS),
+                        new CatchUpWatch(cluster, terms, this::committedSequence));
     }
 
     /**
@@ -197,7 +206,7 @@ public final class LedgerAdapter implements AutoCloseable {
         CloseHelper.quietCloseAll(statusServer);
         // Close the client early, to unblock threads that are waiting for the cluster.
         CloseHelper.quietCloseAll(client);
-        CloseHelper.quietCloseAll(acknowledgerRunner, leaseRunner);
+        CloseHelper.quietCloseAll(acknowledgerRunner, catchUpRunner, leaseRunner);
         CloseHelper.quietCloseAll(companions);
         CloseHelper.quietClose(followerRunner);
         writerRunner.close(CLOSE_TIMEOUT_MS, thread -> store.abort());
@@ -222,6 +231,7 @@ public final class LedgerAdapter implements AutoCloseable {
         AgentRunner.startOnThread(leaseRunner);
         if (acknowledgerRunner != null) {
             AgentRunner.startOnThread(acknowledgerRunner);
+            AgentRunner.startOnThread(catchUpRunner);
         }
         return this;
     }

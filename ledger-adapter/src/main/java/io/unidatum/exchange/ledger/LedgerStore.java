@@ -106,9 +106,10 @@ final class LedgerStore implements AutoCloseable {
      * Runs the migrations without a timeout, then opens the connection.
      *
      * @param onMigration called before each migration starts.
+     * @param onBlocked told which sessions hold a lock that a migration needs.
      */
-    void open(final Consumer<String> onMigration) throws SQLException {
-        Migrations.applyToLedger(migrations, new MigrationWatch(onMigration));
+    void open(final Consumer<String> onMigration, final Consumer<String> onBlocked) throws SQLException {
+        Migrations.applyToLedger(migrations, onBlocked, new MigrationWatch(onMigration));
         connection = dataSource.getConnection();
         batches = new BatchTransactions(connection, new SecondConnection(dataSource), callTimeoutS, steps);
         PostgresAccess.prepareForBatches(connection);

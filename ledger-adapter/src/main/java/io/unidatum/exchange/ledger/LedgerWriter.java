@@ -138,7 +138,7 @@ final class LedgerWriter implements Agent {
         }
         state = state.busySince(epochClock.time());
         if (!store.isOpen()) {
-            store.open(this::onMigration);
+            store.open(this::onMigration, problem -> state = state.down(problem));
         }
         if (!store.tryLock()) {
             if (store.terminateOwnHolder()) {

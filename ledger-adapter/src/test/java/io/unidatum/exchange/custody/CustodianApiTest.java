@@ -16,6 +16,7 @@ import io.unidatum.exchange.ledger.cluster.TransactionCredits.Source;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.Sha256;
@@ -107,6 +108,22 @@ class CustodianApiTest {
         assertThat(send("POST", "deposits", deposit.replace("SEPA 1", "SEPA 2")))
                 .startsWith("200");
         assertThat(exchange.deposits()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldListNoWithdrawalOfAPausedAssetOrDuringAHold() throws Exception {
+        exchange.requestWithdrawal(ALICE, 3, ONE, 0, "CH9300762011623852957");
+        change("INSERT INTO withdrawal_checks SELECT withdrawal_id, 'accepted', '', 'test' FROM withdrawals");
+        assertThat(send("GET", "withdrawals", "")).contains("CHF");
+
+        change("INSERT INTO payment_holds (sequence, cause) VALUES (1, 'restore')");
+        assertThat(send("GET", "withdrawals", "")).startsWith("200").doesNotContain("CHF");
+
+        change("INSERT INTO payment_holds (sequence) VALUES (1)");
+        assertThat(send("GET", "withdrawals", "")).contains("CHF");
+
+        new Database(dataSource).change(connection -> WithdrawalPauses.pauseForNegativeBalance(connection, 7, 3, -1));
+        assertThat(send("GET", "withdrawals", "")).startsWith("200").doesNotContain("CHF");
     }
 
     @Test
@@ -244,7 +261,7 @@ class CustodianApiTest {
                     new CustodianService(exchange, database, committed, Set.of(), Set.of(), 1_000);
             primary.loseStandby();
 
-            final FutureTask<?> listing = new FutureTask<>(() -> service.withdrawals(0));
+            final FutureTask<?> listing = new FutureTask<>(() -> service.withdrawals(0, false));
             Daemons.start("custodian", listing);
             await().until(() -> listing.isDone() || primary.cancelWaitsForStandby());
 

@@ -77,7 +77,7 @@ class SchemaUsersTest {
         final String database = postgres.createEmptyDatabase();
         postgres.execute(database, "CREATE SCHEMA AUTHORIZATION CURRENT_USER");
 
-        Migrations.applyToLedger(postgres.connections(database));
+        Migrations.applyToLedger(postgres.connections(database), problem -> {});
 
         assertThat(postgres.query(database, "SELECT (to_regclass('public.trades') IS NULL)::text"))
                 .containsExactly("true");

@@ -23,6 +23,8 @@ import java.util.function.Function;
 final class AssetSurvey {
     /** The extra blocks to wait after a reorg, since its transactions are usually mined again soon. */
     private static final int BLOCKS_FOR_LOST_DEPOSITS = 3;
+    /** Balances that are older than this say too little about today's. The fastest chains need minutes for as many. */
+    private static final int MAX_UNREAD_BLOCKS = 1_000;
 
     private final String asset;
     private final OwnedAmounts owned;
@@ -152,6 +154,10 @@ final class AssetSurvey {
                 .map(response -> response.holdings().head())
                 .max(Comparator.comparingLong(Head::height))
                 .orElseThrow();
+        if (newest.height() - books.height() > MAX_UNREAD_BLOCKS) {
+            problems.add(books.network().name() + " was compared only at block " + books.height()
+                    + ", because the ledger adapter has not read the blocks up to " + newest.height());
+        }
         final long staleAfterS = books.network().staleAfterS();
         areNodesReliable &= staleAfterS == 0 || Instant.now().getEpochSecond() - newest.timeS() <= staleAfterS;
         final long target = newest.height() + (books.lost().signum() > 0 ? BLOCKS_FOR_LOST_DEPOSITS : 0);

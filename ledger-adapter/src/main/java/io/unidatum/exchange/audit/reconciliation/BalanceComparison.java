@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +36,7 @@ final class BalanceComparison {
     private final ScanFindings findings = new ScanFindings();
     private final List<PartialSum> newCheckpoints = new ArrayList<>();
     private final Set<Long> suspects = new TreeSet<>();
+    private final Map<Integer, BalancesPage.Entry> negatives = new HashMap<>();
     private final Map<BalanceKey, PartialSum> checkpoints;
     private final Map<Integer, String> assets;
     private final List<PartialSum> sums;
@@ -89,6 +91,11 @@ final class BalanceComparison {
         return findings;
     }
 
+    /** One negative balance of each asset that has any. */
+    Collection<BalancesPage.Entry> negatives() {
+        return negatives.values();
+    }
+
     /** The accounts with differences. */
     Set<Long> suspects() {
         return suspects;
@@ -131,6 +138,14 @@ final class BalanceComparison {
                     total,
                     summed,
                     "its ledger entries up to event " + sequence + " are not what the state machine has");
+        }
+        if (entry != null && (entry.available() < 0 || entry.held() < 0)) {
+            negatives.putIfAbsent(key.asset(), entry);
+            report(
+                    key,
+                    BigDecimal.ZERO,
+                    BigDecimal.valueOf(Math.min(entry.available(), entry.held())),
+                    "the state machine has a negative amount " + (entry.held() < 0 ? "on hold" : "available"));
         }
         if (row != null) {
             compareRow(key, row, entries, sequence);

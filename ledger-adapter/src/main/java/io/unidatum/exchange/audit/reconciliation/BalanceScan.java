@@ -1,5 +1,7 @@
 package io.unidatum.exchange.audit.reconciliation;
 
+import io.unidatum.exchange.client.BalancesPage;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import java.sql.SQLException;
 import java.util.List;
@@ -63,6 +65,13 @@ record BalanceScan(RunScope scope, ClusterBalances cluster) implements Scan {
         if (!PartialSum.areComplete(comparison.sums())) {
             progress.sums = comparison.sums();
             return false;
+        }
+        for (final BalancesPage.Entry negative : comparison.negatives()) {
+            scope.write(connection -> WithdrawalPauses.pauseForNegativeBalance(
+                    connection,
+                    negative.account(),
+                    negative.assetId(),
+                    Math.min(negative.available(), negative.held())));
         }
         LedgerSums.checkpoint(scope, comparison.newCheckpoints());
         progress.findings.addAll(comparison.findings());

@@ -2,6 +2,7 @@ package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import java.sql.SQLException;
@@ -67,8 +68,10 @@ public final class Reconciler {
             }
             report.attempt(() -> new DecoinComparison(scope, node).run(run));
             new NetworkCheck(networks, scope, RETRY_DELAY).run(run);
+            report.attempt(() -> UncomparedNetworks.report(scope, networks, report));
             report.attempt(() -> ClosedAccountFunds.note(scope, report));
             scope.reading().transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
+            scope.reading().transact(PaymentHolds::current).ifPresent(cause -> report.note(cause.text()));
             return report.end("");
         } catch (final SQLException ex) {
             return report.end(FailureText.describe(ex));
@@ -87,7 +90,11 @@ public final class Reconciler {
     }
 
     static List<Scan> ledgerScans(final RunScope scope, final ClusterBalances cluster) {
-        return List.of(
-                new EventScan(scope), new TradeScan(scope), new BalanceScan(scope, cluster), new SupplyScan(scope));
+        final List<Scan> scans = new ArrayList<>(List.of(
+                new EventScan(scope), new TradeScan(scope), new BalanceScan(scope, cluster), new SupplyScan(scope)));
+        if (scope.isFull()) {
+            scans.add(new HoldScan(scope));
+        }
+        return scans;
     }
 }

@@ -6,6 +6,7 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.HealthMetrics;
@@ -58,6 +59,9 @@ public final class Reconciliation implements LedgerCompanion {
 
     private static final long PAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
+    /** Single runs fail whenever a node restarts or a block has just arrived. */
+    private static final int MAX_UNFINISHED_RUNS = 3;
+
     private static final long CLOSE_SECONDS = 5;
 
     /**
@@ -84,6 +88,7 @@ public final class Reconciliation implements LedgerCompanion {
     private FullRun fullRun;
     private volatile Terms terms = Terms.always();
     private volatile Report last;
+    private volatile int unfinishedRuns;
     private volatile FullRun.Turn lastTurn;
 
     /**
@@ -139,8 +144,10 @@ public final class Reconciliation implements LedgerCompanion {
         final FullRun.Turn turn = lastTurn;
         final String problem =
                 report.problem().isEmpty() && turn != null ? turn.report().problem() : report.problem();
-        final Diagnosis diagnosis =
-                Diagnosis.of(HealthStatus.upOrDegraded(report.differenceCount() == 0), message(report, problem));
+        final boolean keepsFailing =
+                unfinishedRuns >= MAX_UNFINISHED_RUNS && terms.current().isPresent();
+        final Diagnosis diagnosis = Diagnosis.of(
+                HealthStatus.upOrDegraded(report.differenceCount() == 0 && !keepsFailing), message(report, problem));
         final ReconciliationHealth.Run run = new ReconciliationHealth.Run(
                 report.isClean() && problem.isEmpty(),
                 turn != null && turn.isUnderWay(),
@@ -270,6 +277,7 @@ public final class Reconciliation implements LedgerCompanion {
         }
         schedule.ended(System.nanoTime(), report.differenceCount());
         report.inherit(lastTurn.report());
+        unfinishedRuns = report.problem().isEmpty() || report.hasBacklog() ? 0 : unfinishedRuns + 1;
         last = report;
         runs.incrementAndGet();
         log(report);
@@ -278,7 +286,12 @@ public final class Reconciliation implements LedgerCompanion {
             log(lastTurn.report());
         }
         final List<Report> ended = hasFullRunEnded ? List.of(lastTurn.report(), report) : List.of(report);
-        quickScope.write(connection -> Sql.batch(connection, RECORD, ended, Reconciliation::columns));
+        quickScope.write(connection -> {
+            Sql.batch(connection, RECORD, ended, Reconciliation::columns);
+            if (report.isClean()) {
+                WithdrawalPauses.markBalancesCorrected(connection);
+            }
+        });
     }
 
     private static void log(final Report report) {

@@ -101,7 +101,7 @@ final class DecoinPayouts {
             commands.problem(null);
         }
         final boolean isPaused = !unpaid.isEmpty()
-                && transfers.database().byIndex(WithdrawalPauses::assets).contains("DEC");
+                && WithdrawalPauses.unpayable(transfers.database()).test("DEC");
         for (final Withdrawal withdrawal : unpaid) {
             work += pay(withdrawal, isPaused, nowMs);
         }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.decoin.recovery;
 import io.unidatum.exchange.decoin.RecoveryContext;
 import io.unidatum.exchange.decoin.funds.UnlistedDeposits;
 import io.unidatum.exchange.decoin.node.KeyPath;
+import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,6 +46,18 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
             SELECT ?, ?, ?, ?, ?, ?, ?, 'pending'
             WHERE EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex')) ON CONFLICT DO NOTHING""";
 
+    /**
+     * Makes the scan return to the first deposit that it has passed while the records lacked the address. An account
+     * with a deposit that only a balance has shown is left out, because that may be the same deposit.
+     */
+    private static final String SCAN_AGAIN = """
+            UPDATE chain_scan SET next_height = missed.height, last_hash = NULL
+            FROM (SELECT min(height) AS height
+              FROM unnest(?::text[], ?::text[], ?::bigint[]) AS found (id, recipient, height)
+              WHERE NOT EXISTS (SELECT FROM chain_deposits WHERE tx_id = id)
+                AND recipient NOT IN (SELECT address FROM chain_deposits WHERE starts_with(tx_id, ?))) AS missed
+            WHERE chain = ? AND next_height > missed.height""";
+
     /** Stores the transfers found on chain in {@code settlement_adoptions}, replacing those of any earlier preview. */
     void store(final List<FoundTransfer> found) throws SQLException {
         Sql.change(connection, "DELETE FROM settlement_adoptions WHERE adopted_at IS NULL AND NOT taken_off");
@@ -83,12 +96,27 @@ record AdoptedRecords(Connection connection, RecoveryContext context, OwnAddress
         recordAddresses(chain);
         recordDeposits(chain.deposited());
         new UnlistedDeposits(context.chain()).restore(connection, chain.height());
+        scanAgain(chain.deposited());
         final Object ids = chain.sent().stream().map(ChainTransfer::id).toArray(String[]::new);
         Sql.change(connection, AdoptionStatements.GIVE_UP, ids);
         for (final String statement : AdoptionStatements.ADOPT) {
             // Use execute(), since one of the statements is a query.
             Sql.execute(connection, statement);
         }
+    }
+
+    private void scanAgain(final Collection<ChainTransfer> deposits) throws SQLException {
+        final List<ChainTransfer> mined = deposits.stream()
+                .filter(deposit -> deposit.isConfirmed() && deposit.amount() > 0)
+                .toList();
+        Sql.change(
+                connection,
+                SCAN_AGAIN,
+                mined.stream().map(ChainTransfer::id).toArray(String[]::new),
+                mined.stream().map(ChainTransfer::recipient).toArray(String[]::new),
+                mined.stream().map(ChainTransfer::height).toArray(Long[]::new),
+                HeldItem.UNLISTED_PREFIX,
+                context.chain());
     }
 
     /** Creates the wallet rows that the adopted transfers reference. */

@@ -65,13 +65,21 @@ final class AdoptionStatements {
             ON CONFLICT (withdrawal_id) DO UPDATE
               SET transfer_id = excluded.transfer_id, state = 'open', ended_at = NULL""";
 
+    /**
+     * Books the transfers, and takes back the external flows that were among them. The audit mistakes a transfer for
+     * such a flow if the records lack its sender, or if its sender is a retired wallet.
+     */
     private static final String WALLETS = """
+            WITH mistaken AS (
+              DELETE FROM settlement_external_flows f USING settlement_adoptions a
+              WHERE a.chain = f.chain AND a.tx_id = f.tx_id RETURNING f.wallet_id, f.amount, f.counts)
             UPDATE settlement_wallets w SET confirmed = confirmed + moved.amount,
               next_nonce = greatest(next_nonce, moved.nonce + 1), updated_at = clock_timestamp()
             FROM (SELECT wallet_id, sum(amount) AS amount, max(nonce) AS nonce FROM (
                 SELECT sender_wallet AS wallet_id, nonce,
                   CASE WHEN block_height IS NULL THEN 0 ELSE -amount - network_fee END AS amount
                 FROM settlement_adoptions WHERE adopted_at IS NULL
+                UNION ALL SELECT wallet_id, NULL, -amount FROM mistaken WHERE counts
                 UNION ALL SELECT recipient_wallet, NULL, CASE WHEN block_height IS NULL THEN 0 ELSE amount END
                 FROM settlement_adoptions WHERE adopted_at IS NULL AND recipient_wallet IS NOT NULL) AS each
               GROUP BY wallet_id) AS moved

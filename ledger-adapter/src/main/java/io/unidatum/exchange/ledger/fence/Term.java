@@ -7,13 +7,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The period from one adapter promotion to the next, identified by a fencing token. Immutable; compared by identity.
+ * The period from one adapter promotion to the next, identified by a fencing token. Thread safe; compared by identity.
  */
 public final class Term {
     private static final String HOLD = "SELECT 1 FROM ledger_term WHERE token = ? FOR SHARE";
 
     private final long token;
     private final boolean isFenced;
+    private volatile boolean isBehind;
 
     private Term(final long token, final boolean isFenced) {
         this.token = token;
@@ -33,6 +34,15 @@ public final class Term {
     /** The term's token, which is greater than that of any term before. */
     public long token() {
         return token;
+    }
+
+    /** Whether the ledger may still lack events from before this term. */
+    public boolean isBehind() {
+        return isBehind;
+    }
+
+    public void behind(final boolean isNowBehind) {
+        isBehind = isNowBehind;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger.held;
 
+import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
@@ -8,7 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes the table {@code withdrawal_pauses}. The table is checked before each batch of payouts, so a pause
@@ -18,24 +21,35 @@ public final class WithdrawalPauses {
     /** The reason shown to customers for a paused withdrawal. */
     public static final String REASON = "withdrawals of this asset are paused";
 
-    private static final String OPEN = "SELECT pause_id, asset, shortfall FROM withdrawal_pauses_open ORDER BY asset";
+    private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalPauses.class);
+    private static final String OPEN =
+            "SELECT pause_id, asset, shortfall, account_id FROM withdrawal_pauses_open ORDER BY asset";
     private static final String PAUSE = """
-            INSERT INTO withdrawal_pauses (asset, shortfall)
-            SELECT * FROM (SELECT ?::text AS asset, ceil(?::numeric) AS shortfall) found
+            INSERT INTO withdrawal_pauses (asset, shortfall, account_id)
+            SELECT * FROM (SELECT ?::text AS asset, ceil(?::numeric) AS shortfall, ?::bigint AS account_id) found
             WHERE NOT EXISTS (SELECT FROM withdrawal_pauses p WHERE p.asset = found.asset
+              AND p.account_id IS NOT DISTINCT FROM found.account_id
               AND p.covered_at IS NULL AND p.shortfall >= found.shortfall)
               AND asset NOT IN (SELECT asset FROM withdrawal_pauses_open)
-            RETURNING pause_id, asset, shortfall""";
+            RETURNING pause_id, asset, shortfall, account_id""";
     private static final String COVERED =
-            "UPDATE withdrawal_pauses SET covered_at = clock_timestamp() WHERE asset = ? AND covered_at IS NULL";
+            "UPDATE withdrawal_pauses SET covered_at = clock_timestamp() WHERE covered_at IS NULL AND ";
 
     private WithdrawalPauses() {}
 
-    /** A pause that is in force, with the shortfall that caused it in units of 10<sup>-8</sup>. */
-    public record Pause(long id, String asset, BigDecimal shortfall) {
+    /**
+     * A pause that is in force.
+     *
+     * @param shortfall the missing amount, in units of 10<sup>-8</sup>.
+     * @param account the account whose balance is negative; null if the chains lack the amount.
+     */
+    public record Pause(long id, String asset, BigDecimal shortfall, Long account) {
         /** Returns a description for operators. */
         public String text() {
-            return "withdrawals of " + asset + " are paused: reconciliation found a shortfall of "
+            return "withdrawals of " + asset + " are paused: "
+                    + (account == null
+                            ? "reconciliation found a shortfall of "
+                            : "account " + account + " has a negative balance of -")
                     + shortfall
                             .movePointLeft(Decimal8.DECIMALS)
                             .stripTrailingZeros()
@@ -47,9 +61,17 @@ public final class WithdrawalPauses {
         return Sql.list(connection, OPEN, WithdrawalPauses::read);
     }
 
-    /** Returns the names of the paused assets. */
+    /** Returns the names of the paused assets. During a {@linkplain PaymentHolds hold}, these are all assets. */
     public static Set<String> assets(final Connection connection) throws SQLException {
-        return open(connection).stream().map(Pause::asset).collect(Collectors.toSet());
+        return Set.copyOf(Sql.list(connection, "SELECT asset FROM paused_assets", row -> row.getString(1)));
+    }
+
+    /**
+     * Returns a test for the assets that must not be paid now. It holds for all assets until the ledger has caught up,
+     * because the events that it lacks may start a hold.
+     */
+    public static Predicate<String> unpayable(final Database database) throws SQLException {
+        return database.isBehind() ? asset -> true : database.byIndex(WithdrawalPauses::assets)::contains;
     }
 
     /**
@@ -60,7 +82,30 @@ public final class WithdrawalPauses {
      */
     public static boolean pause(final Connection connection, final String asset, final BigDecimal shortfall)
             throws SQLException {
-        final Pause pause = Sql.find(connection, PAUSE, WithdrawalPauses::read, asset, shortfall);
+        return pause(connection, asset, shortfall, null);
+    }
+
+    /**
+     * Pauses an asset of which an account has less than nothing. Another account may have gained the amount, so the
+     * whole asset is paused. The conditions are those of a shortfall.
+     *
+     * @param balance the negative amount, in units of 10<sup>-8</sup>.
+     */
+    public static void pauseForNegativeBalance(
+            final Connection connection, final long account, final int assetId, final long balance)
+            throws SQLException {
+        final String asset =
+                Sql.find(connection, "SELECT name FROM assets WHERE asset_id = ?", row -> row.getString(1), assetId);
+        if (asset != null
+                && pause(connection, asset, BigDecimal.valueOf(balance).negate(), account)) {
+            LOGGER.error("event=withdrawals_paused asset={} account={} balance={}", asset, account, balance);
+        }
+    }
+
+    private static boolean pause(
+            final Connection connection, final String asset, final BigDecimal shortfall, final Long account)
+            throws SQLException {
+        final Pause pause = Sql.find(connection, PAUSE, WithdrawalPauses::read, asset, shortfall, account);
         if (pause != null) {
             HeldItems.hold(connection, HeldItem.pause(pause.id(), asset), REASON, pause.text());
         }
@@ -69,10 +114,15 @@ public final class WithdrawalPauses {
 
     /** Marks earlier shortfalls as covered, so that a new one pauses the asset again. Does not lift an active pause. */
     public static void markCovered(final Connection connection, final String asset) throws SQLException {
-        Sql.change(connection, COVERED, asset);
+        Sql.change(connection, COVERED + "account_id IS NULL AND asset = ?", asset);
+    }
+
+    /** Marks all negative balances as corrected, so that a new one pauses its asset again. */
+    public static void markBalancesCorrected(final Connection connection) throws SQLException {
+        Sql.change(connection, COVERED + "account_id IS NOT NULL");
     }
 
     private static Pause read(final ResultSet row) throws SQLException {
-        return new Pause(row.getLong(1), row.getString(2), row.getBigDecimal(3));
+        return new Pause(row.getLong(1), row.getString(2), row.getBigDecimal(3), row.getObject(4, Long.class));
     }
 }

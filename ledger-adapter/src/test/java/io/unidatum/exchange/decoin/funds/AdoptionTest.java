@@ -102,6 +102,35 @@ class AdoptionTest {
         harness.assertChainEqualsLedger();
     }
 
+    /** The records lack the deposit address, so the audit takes the sweep for a stranger's payment. */
+    @Test
+    void shouldCountASweepOnceThatTheAuditHasBookedAsAnExternalFlow() throws Exception {
+        start(CustodyMode.POOLED);
+        harness.runUntil("at rest", harness::isAtRest);
+        harness.crash();
+        harness.backUpRecords();
+        start(CustodyMode.POOLED);
+        harness.pay(harness.depositAddress(FIRST), 5 * DEC);
+        harness.runUntil("swept", () -> harness.isAtRest() && harness.ledger(FIRST) == 105 * DEC);
+        harness.crash();
+        harness.restoreRecords();
+        final String flows = "SELECT count(*) FROM settlement_external_flows WHERE sender <> 'system'";
+
+        start(CustodyMode.POOLED);
+        harness.runUntil("the sweep is mistaken", () -> harness.number(flows) == 1);
+        harness.execute("UPDATE settlement_control SET stopped_at = now(), stop_reason = 'test', resume = 'ADOPT',"
+                + " resume_sequence = 0");
+        harness.runUntil(
+                "adopted and audited",
+                () -> harness.number("SELECT count(*) FROM settlement_control"
+                                + " WHERE stop_reason IS NULL AND NOT awaits_audit")
+                        == 1);
+        harness.runUntil("at rest", harness::isAtRest);
+
+        assertThat(harness.number(flows)).isZero();
+        harness.assertChainEqualsLedger();
+    }
+
     @Test
     void shouldAdoptTransfersOnBothSidesOfTheScannedHeight() throws Exception {
         start(CustodyMode.POOLED);
