@@ -116,7 +116,7 @@
           uri: {url: "http://{{ item }}:{{ node_ports[nodes.index(item)] }}/health", use_proxy: false}
           loop: "{{ nodes | reject('eq', address) }}"
           register: other
-          until: other.status == 200
+          until: other.status == 200 and other.json.status == 'UP'
           retries: "{{ tries }}"
           delay: 3
         - import_tasks: tasks/node.yml

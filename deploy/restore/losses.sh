@@ -5,10 +5,21 @@
 # list_losses FOLDER: writes lost.txt and lost-events.jsonl there, and prints a summary. Sets 'ledger_sequence', which is
 # empty if PostgreSQL cannot be read.
 list_losses() {
+    local listed_sequence=$backup_sequence warnings=$1/warnings.txt
     mkdir -p "$1"
+    : >"$warnings"
     list_lost_records "$1/lost.txt"
-    list_lost_events "$1/lost-events.jsonl" $((${ledger_sequence:-0} > backup_sequence ? ledger_sequence : backup_sequence))
+    list_lost_events "$1/lost-events.jsonl" "$listed_sequence"
+    if grep --quiet --extended-regexp "\"event\":\"($needs_repair)\"" "$1/lost-events.jsonl"; then
+        warn "$1/lost-events.jsonl has changes of keys, accounts or funds, which 'settlement adopt' does not read." \
+            "Repeat them by hand before you resume."
+    fi
 }
+
+needs_repair='ApiKeyChanged|AccountChanged|PrincipalChanged|WithdrawalEnded|BalanceChanged'
+
+# The restore repeats these warnings at its end.
+warn() { echo "WARNING: $*" | tee --append "$warnings"; }
 
 list_lost_records() {
     # Its exit code is 1 both for a loss and for a failure.
@@ -16,10 +27,17 @@ list_lost_records() {
     ledger_sequence=$(sed -n 's/^PostgreSQL is at sequence \([0-9]*\),.*/\1/p' "$1")
     echo
     if [ -z "$ledger_sequence" ]; then
-        echo "WARNING: PostgreSQL cannot be read, so 'settlement adopt' will not know its ids and withdrawals."
+        warn "PostgreSQL cannot be read, so 'settlement adopt' will not know its ids, withdrawals and revocations." \
+            "See 'exchange manual backup#if-the-lost-changes-cannot-be-read'."
     elif ((ledger_sequence > backup_sequence)); then
         echo "LOST: these records of PostgreSQL, which are listed in $1"
         awk '/^[A-Z].*:$/ { title = $0 } /^  [0-9]+ rows?$/ { print "  " title " " $1 }' "$1"
+        # A query that fails cuts the list short.
+        if sed -n "/^Operators' changes:/,\$p" "$1" | grep --extended-regexp '^  [0-9]+ rows?$' >/dev/null; then
+            listed_sequence=$ledger_sequence
+        else
+            warn "$1 is incomplete, so all events after the backup are listed from the nodes."
+        fi
     else
         echo "PostgreSQL has nothing beyond the backup: it is at sequence $ledger_sequence, the backup at $backup_sequence."
     fi
@@ -49,5 +67,5 @@ list_lost_events() {
         echo "No readable journal goes beyond sequence $after."
     fi
     # A majority of the nodes has each acknowledged command.
-    ((2 * unreadable < node_count)) || echo "WARNING: most journals are unreadable, so more may be lost than is listed."
+    ((2 * unreadable < node_count)) || warn "most journals are unreadable, so more may be lost than is listed."
 }

@@ -75,7 +75,7 @@ write_durably() {
 is_done() { [ -e "$record/done/$1" ]; }
 
 # Whether this restore will read the database that it replaces.
-needs_old_database() { $with_nodes && ! { [ -n "$first_scope" ] && is_done record_losses; }; }
+needs_old_database() { [ -z "$first_scope" ] || ! is_done record_losses; }
 
 # once STEP DESCRIPTION: runs a function, unless an earlier attempt at this restore has completed it.
 once() {
@@ -109,7 +109,7 @@ scope() { if $with_nodes; then echo 'nodes and PostgreSQL'; else echo "PostgreSQ
 records_of_unfinished() {
     [ -n "$first_scope" ] || return 0
     sed '/^$/d' "$record/given-up"
-    ! is_done record_losses || echo "$record"
+    [[ $first_scope != nodes* ]] || ! is_done record_losses || echo "$record"
 }
 
 # Such a restore may have replaced the data, in which case a later one no longer sees what the exchange had.
@@ -178,10 +178,16 @@ stop_exchange() {
 
 # The exchange has been running since the list that the operator has confirmed.
 record_losses() {
-    list_losses "$record"
-    [ -n "$ledger_sequence" ] || return 0
     in_scratch rm -f "$scratch/ledger.sql"
-    exchange_restore "$backup" --save-ledger "$scratch/ledger.sql"
+    if $with_nodes; then
+        list_losses "$record"
+        [ -n "$ledger_sequence" ] || return 0
+        exchange_restore "$backup" --save-ledger "$scratch/ledger.sql"
+    elif ! exchange_restore "$backup" --save-ledger "$scratch/ledger.sql"; then
+        echo "WARNING: the old database cannot be read, so passwords, second factors and withdrawal addresses that" \
+            "were replaced after the backup will work again." | tee "$record/warnings.txt"
+        return 0
+    fi
     in_scratch cat "$scratch/ledger.sql" >"$record/ledger.new"
     sync "$record"/*
     mv "$record/ledger.new" "$record/ledger.sql"
@@ -209,8 +215,8 @@ load_previous_ledgers() {
 halt_markets() { operator admin halt all --reason restore; }
 
 adopt_payments() {
-    $skips_adopt || operator settlement adopt \
-        || fail "do what 'settlement adopt' says. If it can only be done by hand, add --skip-adopt afterwards"
+    $skips_adopt || operator settlement adopt | tee "$record/adopt.txt" \
+        || fail "do what 'settlement adopt' says. If you do it in another way, or not at all, add --skip-adopt afterwards"
 }
 
 # Starting is repeated in each attempt, because a machine may have been restarted since the last one.
@@ -218,8 +224,8 @@ start_exchange() {
     say "starting PostgreSQL"
     start_database
     renew_passwords
+    once load_previous_ledgers "loading the changes of the old ledger"
     if $with_nodes; then
-        once load_previous_ledgers "loading the ids and withdrawals of the old ledger"
         say "starting the nodes"
         start_processes node
         # A node counts as healthy while it replays its log, which can take longer than an operator's command waits.
@@ -230,8 +236,8 @@ start_exchange() {
     fi
     say "starting the ledger adapters"
     start_processes vault ledger
-    once adopt_payments "adopting the payments that were made after the backup"
-    # Before that, new customers would have got the numbers and deposit addresses of lost ones.
+    once adopt_payments "repairing what was paid and revoked after the backup"
+    # Before that, revoked keys would work, and new customers would get the numbers and deposit addresses of lost ones.
     say "starting the other processes"
     start_remaining_processes
 }
@@ -248,8 +254,9 @@ finish_restore() {
     if $with_nodes; then
         echo "Tell the customers what is lost: see $record."
         name_given_up_records
-        echo "All markets are halted until you run the operator's command 'admin resume all'."
+        echo "All markets are halted, and nothing is paid, until you run the operator's command 'admin resume all'."
     fi
+    [ ! -s "$record/warnings.txt" ] || cat "$record/warnings.txt"
     $is_clean || fail "the restore is complete, but its reconciliation is not clean: see 'exchange manual reconciliation'"
 }
 
@@ -281,6 +288,7 @@ restore_exchange() {
             name_given_up_records
         else
             echo "The ledger catches up from the journal. Later changes to log-ins, address books and webhooks are lost."
+            echo "Log-ins that have changed are locked if the old database can still be read."
         fi
         ! $only_checks || return 0
         confirm
@@ -292,7 +300,7 @@ restore_exchange() {
     # No earlier, because a restore is continued without asking: one that has changed nothing must not lie in wait.
     write_durably "$restores/unfinished" "$restore_id"
     is_done replace_data || stop_exchange
-    ! $with_nodes || once record_losses "listing what is lost"
+    is_done replace_data || once record_losses "listing what is lost"
     once replace_data "replacing the data"
     start_exchange
     finish_restore

@@ -235,7 +235,7 @@ class ChartTest(unittest.TestCase):
         for stage, expected in {
             "files": set(),
             "nodes": {"node"},
-            "settlement": set(OURS) - {"accounts", "backups", "operator", "setup"},
+            "settlement": set(OURS) - {"accounts", "backups", "gateway", "operator", "setup"},
         }.items():
             with self.subTest(stage):
                 manifests = render("--set", f"restoreStage={stage}")

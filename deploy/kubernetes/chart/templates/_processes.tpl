@@ -34,7 +34,7 @@ running
 idle
 {{- else if eq $name "node" -}}
 {{ eq $stage "files" | ternary "idle" "running" }}
-{{- else if and (eq $stage "settlement") (ne $name "accounts") -}}
+{{- else if and (eq $stage "settlement") (not (has $name (list "accounts" "gateway"))) -}}
 running
 {{- else -}}
 stopped

@@ -101,7 +101,7 @@ public final class AccountsContext extends ComponentContext {
     }
 
     /** Returns whether this is development mode, in which e-mail is displayed instead of sent. */
-    boolean isDevelopment() {
+    public boolean isDevelopment() {
         return SHOW.equals(mailServer());
     }
 

@@ -88,9 +88,9 @@ public final class AccountsService implements AutoCloseable {
     private AccountsHealth health() {
         final boolean isConnected = client.status().connected();
         return new AccountsHealth(
-                HealthStatus.upOrDegraded(isConnected && database.isReady()),
+                HealthStatus.upOrDegraded(isConnected && database.isReady() && !database.isLost()),
                 isConnected ? "connected" : String.valueOf(client.status().problem()),
-                database.isReady() ? "ready" : "not reached yet",
+                database.isLost() ? "does not answer" : database.isReady() ? "ready" : "not reached yet",
                 mails.isRefused() ? "the mail server refuses messages: see event=mail_not_sent in the log" : null);
     }
 

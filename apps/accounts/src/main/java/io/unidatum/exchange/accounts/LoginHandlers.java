@@ -41,7 +41,12 @@ record LoginHandlers(
 
     private AccountsResponse logIn(final AccountsRequest request) {
         if (request.optional("email") == null && request.body().path("passkey").isObject()) {
-            return begin(passkeys.check(request.body().path("passkey")), request);
+            final Person person = passkeys.check(request.body().path("passkey"));
+            // A restore locks a log-in by removing its password.
+            if (person.passwordHash() == null) {
+                throw new RequestRefusal(401, "WRONG_PASSKEY", "this log-in is locked: reset your password");
+            }
+            return begin(person, request);
         }
         return begin(
                 people.logIn(

@@ -7,6 +7,7 @@ import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class PeopleDatabase implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeopleDatabase.class);
     private static final String SCHEMA = "people";
+    private static final String CONNECTION_EXCEPTION = "08";
     private static final int CONNECTIONS = 8;
     private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
 
@@ -27,6 +29,7 @@ final class PeopleDatabase implements AutoCloseable {
     private final HikariDataSource pool;
     private final Thread migration;
     private volatile boolean isReady;
+    private volatile boolean isLost;
 
     /** A unit of work that runs in one transaction. */
     @FunctionalInterface
@@ -68,6 +71,11 @@ final class PeopleDatabase implements AutoCloseable {
         return isReady;
     }
 
+    /** Whether the last transaction has failed for lack of a connection. Background work retries every few seconds. */
+    boolean isLost() {
+        return isLost;
+    }
+
     /** Runs the work in one transaction. Any exception, including a {@link RequestRefusal}, rolls it back. */
     <T> T run(final Work<T> work) {
         if (!isReady) {
@@ -77,6 +85,7 @@ final class PeopleDatabase implements AutoCloseable {
             try {
                 final T result = work.run(connection);
                 Sql.commit(connection);
+                isLost = false;
                 return result;
             } catch (final SQLException | RuntimeException ex) {
                 if (!connection.isClosed()) {
@@ -85,6 +94,8 @@ final class PeopleDatabase implements AutoCloseable {
                 throw ex;
             }
         } catch (final SQLException ex) {
+            isLost = ex instanceof SQLTransientConnectionException
+                    || String.valueOf(ex.getSQLState()).startsWith(CONNECTION_EXCEPTION);
             LOGGER.warn("event=people_database_failed reason={}", ex.toString());
             throw unavailable();
         }

@@ -33,6 +33,7 @@ public final class VaultServer implements AutoCloseable {
     private final VaultEndpoint endpoint;
     private final ScheduledExecutorService copying = Executors.newScheduledThreadPool(1, Daemons.named("vault-copy"));
     private StatusServer server;
+    private volatile Diagnosis ofCopy = Diagnosis.UP;
 
     private VaultServer(final VaultContext context, final SignedFile file) {
         this.file = file;
@@ -94,7 +95,7 @@ public final class VaultServer implements AutoCloseable {
     /** Returns the body of {@code /health}. */
     public VaultHealth health() {
         final Diagnosis ofJournal = withdrawals.isConnected()
-                ? Diagnosis.UP
+                ? ofCopy
                 : Diagnosis.degraded("the vault signs nothing until a node's journal can be read");
         final String stopReason = withdrawals.stopReason();
         final String problem = stopReason.isEmpty() ? endpoint.problem() : stopReason;
@@ -108,11 +109,13 @@ public final class VaultServer implements AutoCloseable {
         CloseHelper.quietCloseAll(server, runner, driver, file, metrics);
     }
 
-    private static void keep(final SignedFileReplicator copy) {
+    private void keep(final SignedFileReplicator copy) {
         try {
             copy.update();
+            ofCopy = Diagnosis.UP;
         } catch (final IOException ex) {
-            // If the failure persists, the next payment request reports it.
+            ofCopy = Diagnosis.degraded(
+                    "the vault signs nothing until VAULT_STANDBY has its record: " + ex.getMessage());
             LOGGER.debug("event=copy_failed reason=\"{}\"", ex.getMessage());
         }
     }

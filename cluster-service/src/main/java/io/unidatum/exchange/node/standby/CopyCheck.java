@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.standby;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -13,6 +14,9 @@ public record CopyCheck(SiteSurvey site) {
      */
     private static final long MAX_LAG_MS = 15_000;
 
+    /** The replica also lags during a failover of the first site's PostgreSQL, which takes far less than this. */
+    private static final long MAX_REPLICA_LAG_MS = TimeUnit.MINUTES.toMillis(5);
+
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long POLL_MS = 100;
     private static final String ADVICE = ". Repair them, or accept the loss with --even-if-behind";
@@ -24,6 +28,11 @@ public record CopyCheck(SiteSurvey site) {
         if (lagMs - ranAgoMs > MAX_LAG_MS) {
             throw new IOException(
                     "the first site went on for " + (lagMs - ranAgoMs) / 1_000 + " s that the standbys lack" + ADVICE);
+        }
+        final long replicaLagMs = replicaLagMs() - ranAgoMs;
+        if (replicaLagMs > MAX_REPLICA_LAG_MS) {
+            throw new IOException("the first site went on for " + replicaLagMs / 1_000 + " s that this site's"
+                    + " PostgreSQL lacks. Repair its replication, or accept the loss with --even-if-behind");
         }
         final long committed = first.commitPosition().orElse(0);
         final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
@@ -67,6 +76,16 @@ public record CopyCheck(SiteSurvey site) {
                 .filter(health -> health.hasCopy() && (health.hasKnownLag() || health.following()))
                 .mapToLong(StandbyHealth::lagMs)
                 .min();
+    }
+
+    /** A replica that is refused by its server still connects to the relay, so only its lag shows that it is stale. */
+    private long replicaLagMs() throws IOException {
+        return site.health(site.standbys).stream()
+                .filter(CopyCheck::holdsReplicaBack)
+                .map(StandbyHealth::postgresLagMs)
+                .filter(Objects::nonNull)
+                .min(Long::compare)
+                .orElse(0L);
     }
 
     private long copiedPosition() throws IOException {

@@ -254,6 +254,14 @@ class WholeSystemTest {
                         || line.startsWith("FAILED  DECOIN_DEVELOPMENT_FUNDING"))
                 .hasSize(3);
         assertThat(said).contains("OK      PostgreSQL: version", "OK      Redis: ", "node's ports: already running");
+        final Map<String, String> broken = Map.of(
+                "BACKUP_FOLDER",
+                        exchange.dataFolder()
+                                .resolve("secrets/operator.key/backups")
+                                .toString(),
+                "BACKUP_REPOSITORY", exchange.dataFolder().resolve("off-site").toString());
+        assertThat(exchange.run(broken, 1, "preflight", "accounts", "backups"))
+                .contains("FAILED  MAIL_SERVER", "FAILED  BACKUP_FOLDER", "FAILED  BACKUP_REPOSITORY");
     }
 
     /** Opens a WebSocket that collects all its messages, and applies those of the channel orderbook to the book. */

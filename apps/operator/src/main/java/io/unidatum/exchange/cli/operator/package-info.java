@@ -1,8 +1,8 @@
 /**
  * The commands that operators run. {@code admin} changes or inspects the cluster, which it reads through {@code state}.
  * {@code deploy} and {@code preflight} prepare hosts. {@code backup}, {@code history} and {@code journal} work with
- * stored data, and {@code settlement} with the chains. {@code status}, {@code monitor} and {@code shell} inspect a
- * running exchange.
+ * stored data, {@code settlement} with the chains, and {@code recovery} with the changes that a restore has lost.
+ * {@code status}, {@code monitor} and {@code shell} inspect a running exchange.
  *
  * <p>The operators' page, in {@code apps/console}, builds on these packages. They must not depend on it, and the
  * launcher's {@code cli.process} must depend on neither.

@@ -47,6 +47,23 @@ class RestoreProcedureTest {
     }
 
     @Test
+    void shouldRepeatAtTheEndThatTheListOfLossesIsIncomplete() throws Exception {
+        final String output = restore(Map.of());
+
+        assertThat(output.substring(output.indexOf("Restored nodes"))).contains("lost.txt is incomplete");
+    }
+
+    @Test
+    void shouldSaveTheOldDatabaseOrSayThatItCannotIfOnlyPostgresIsRestored() throws Exception {
+        restore(Map.of("FAIL_AT", "settlement"), "--postgres-only");
+        assertThat(unfinishedRecord().resolve("ledger.sql")).exists();
+
+        final String output = restore(Map.of("FAIL_AT", "--save-ledger"), "--postgres-only", "--start-over");
+
+        assertThat(output.substring(output.indexOf("Restored PostgreSQL"))).contains("old database cannot be read");
+    }
+
+    @Test
     @Slow
     void shouldNameTheLossesOfEveryRestoreThatWasGivenUp() throws Exception {
         restore(Map.of("FAIL_AT", "settlement"));

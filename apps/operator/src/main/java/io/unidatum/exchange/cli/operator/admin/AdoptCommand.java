@@ -1,19 +1,19 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.sql.SQLException;
+import java.util.Optional;
 import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code exchange settlement adopt}: reconciles the records with the chains after a restore, and resumes settlement.
+ * {@code exchange settlement adopt}: repairs what a restore has lost, and resumes settlement.
  */
 @Command(
         name = "adopt",
@@ -21,11 +21,14 @@ import picocli.CommandLine.Option;
             "After a restore: finds the exchange's own transfers on the DeCoin chain that the records lack, "
                     + "adds them, and resumes settlement, deposits and withdrawals.",
             "Nothing is paid twice: a paid withdrawal that restored nodes do not know is taken off its account, "
-                    + "on every network."
+                    + "whether a network, a bank or a custodian has paid it.",
+            "Keys that were revoked and accounts that were blocked or closed become so again, and log-ins that have "
+                    + "changed are locked. Other lost changes are listed with their commands."
         },
         footer = {
             "",
-            "Exit code 0: settlement has resumed; 1: something is left for you to do, and the last lines say what.",
+            "Exit code 0: all is repaired and settlement has resumed; 1: something is left for you to do, and the "
+                    + "last lines say what.",
             "Afterwards 'exchange reconcile' proves that state machine, ledger and chain agree."
         })
 final class AdoptCommand extends ClusterCommand implements UsesRunningSettings {
@@ -45,8 +48,8 @@ final class AdoptCommand extends ClusterCommand implements UsesRunningSettings {
             names = "--before",
             paramLabel = "DATABASE",
             defaultValue = "exchange_before_restore",
-            description = "Database from before the restore, on the same server, if there is one: it says whose "
-                    + "withdrawals the restored nodes do not know")
+            description = "Database from before the restore, on the same server, if there is one: it has the "
+                    + "changes that the restore has lost")
     private String before;
 
     /** Creates the command; picocli injects its options. */
@@ -55,9 +58,10 @@ final class AdoptCommand extends ClusterCommand implements UsesRunningSettings {
     @Override
     public Integer call() {
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
-            final PreviousLedger old = new PreviousLedger(postgres.connections(data, "exchange-adopt", before));
+            final Optional<DataSource> old = Optional.of(postgres.connections(data, "exchange-adopt", before));
+            final String ownKey = operator.key(data).publicKeyHex();
             final DataSource database = postgres.connections(data, "exchange-adopt");
-            return new AdoptionRun(client, database, old, decoin.isOn(), out()).run(dryRun) ? 0 : 1;
+            return new RecoveryRun(client, ownKey, database, old, decoin.isOn(), out()).run(dryRun) ? 0 : 1;
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         } finally {

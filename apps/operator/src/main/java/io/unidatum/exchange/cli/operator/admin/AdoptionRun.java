@@ -58,7 +58,7 @@ final class AdoptionRun {
         }
         if (dryRun && !order.isStopped()) {
             // A full comparison would require stopping settlement.
-            out.println("Settlement has resumed: the chain has nothing that the records lack.");
+            out.println("Settlement is running, so a dry run does not compare its records with the chain.");
             return true;
         }
         final String state = order.submit(false, client.balances(0).sequence());
@@ -116,7 +116,7 @@ final class AdoptionRun {
     }
 
     /** Debits accounts for lost withdrawals on the other networks, where the vault's records identify the account. */
-    private boolean debitNetworkPayments(final boolean dryRun) throws SQLException {
+    boolean debitNetworkPayments(final boolean dryRun) throws SQLException {
         final LostNetworkPayments payments = new LostNetworkPayments(database);
         boolean isDone = true;
         for (final LostNetworkPayments.Payment each : payments.list()) {

@@ -2,12 +2,15 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javax.sql.DataSource;
 
 /** Reads and updates the screening decisions on customers, deposits and withdrawals in PostgreSQL. */
@@ -18,7 +21,10 @@ record CheckRecords(DataSource database) {
             FROM people.customer_check c JOIN people.person p USING (person_id)
             WHERE c.state = 'waiting' ORDER BY c.decided_at LIMIT 1000""";
     private static final String WITHDRAWALS = """
-            SELECT 'withdrawal', w.withdrawal_id::text, coalesce(c.state, 'new'), coalesce(c.decided_by, ''),
+            SELECT 'withdrawal', w.withdrawal_id::text,
+              CASE WHEN coalesce(c.state, 'new') IN ('new', 'accepted') AND a.name = ANY (?) THEN 'paused'
+                ELSE coalesce(c.state, 'new') END,
+              coalesce(c.decided_by, ''),
               concat_ws(' ', decimal8(w.amount), a.name, 'of account', w.account_id, 'to', w.address,
                 '(' || w.beneficiary || ')', c.reason)
             FROM withdrawals w JOIN assets a USING (asset_id) LEFT JOIN withdrawal_checks c USING (withdrawal_id)
@@ -44,10 +50,16 @@ record CheckRecords(DataSource database) {
             if (Sql.is(connection, HAS_PEOPLE_SCHEMA)) {
                 checks.addAll(Sql.list(connection, CUSTOMERS, CheckRecords::read));
             }
-            checks.addAll(Sql.list(connection, WITHDRAWALS, CheckRecords::read));
+            final Object paused = pausedAssets(connection).toArray(String[]::new);
+            checks.addAll(Sql.list(connection, WITHDRAWALS, CheckRecords::read, paused));
             checks.addAll(Sql.list(connection, DEPOSITS, CheckRecords::read));
             return checks;
         }
+    }
+
+    /** Returns the assets that must not be paid. A database that an earlier release still writes has no such view. */
+    static Set<String> pausedAssets(final Connection connection) throws SQLException {
+        return new RestoredLedger(connection).isMigrated() ? WithdrawalPauses.assets(connection) : Set.of();
     }
 
     /** Records the decision on a pending item. */

@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
  * {@code exchange promote}: fails over to the second site.
  *
  * <p>The checks run first, because fencing the first site cannot be undone. The command then starts the nodes, raises
- * the id counters, promotes PostgreSQL and compares the chains. The gateways get their role last, so no order is
- * accepted before the ids are safe.
+ * the id counters, promotes PostgreSQL and repairs what is lost. The gateways get their role last, so no order is
+ * accepted before the ids are safe and revoked keys are disabled.
  */
 @Command(
         name = "promote",
@@ -211,8 +211,16 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
                             new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
             report("PostgreSQL is promoted.");
-            final CompletableFuture<Boolean> adopted = first.thenApplyAsync(old -> adopt(
-                    new AdoptionRun(client, database, new PreviousLedger(old.orElse(database)), decoin.isOn(), out())));
+            final String ownKey = operator.key(data).publicKeyHex();
+            final CompletableFuture<Void> revoked = new CompletableFuture<>();
+            final CompletableFuture<Boolean> adopted = first.thenApplyAsync(
+                    old -> adopt(new RecoveryRun(client, ownKey, database, old, decoin.isOn(), out())
+                            .ofTakeOver(() -> revoked.complete(null))));
+            CompletableFuture.anyOf(revoked, adopted).join();
+            if (!revoked.isDone()) {
+                report("The gateways stay closed, because revoked keys might work again: promote again.");
+                return false;
+            }
             adopted.copy()
                     .completeOnTimeout(false, COMPARISON_S, TimeUnit.SECONDS)
                     .join();
@@ -224,11 +232,11 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
         }
     }
 
-    private boolean adopt(final AdoptionRun adoption) {
+    private boolean adopt(final RecoveryRun recovery) {
         try {
-            return adoption.run(false);
+            return recovery.run(false);
         } catch (final SQLException | UserError ex) {
-            report("The chain was not compared, so payouts wait: " + ex.getMessage()
+            report("The recovery is incomplete, so payouts wait: " + ex.getMessage()
                     + ". Then run 'exchange settlement adopt'.");
             return false;
         }
@@ -246,7 +254,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
     /** Prints the records lost in the take-over. Returns false if the first site's database is unreachable. */
     private boolean printLostRecords(final Optional<DataSource> first, final TakeOver takeOver) throws SQLException {
         if (first.isEmpty()) {
-            report("STANDBY_POSTGRES does not answer. If it ever does, --list-lost lists what is lost.");
+            report("STANDBY_POSTGRES does not answer. If it ever does, promote again to repair and list what is lost.");
             return false;
         }
         report("Records in the first site's database after the take-over point:");

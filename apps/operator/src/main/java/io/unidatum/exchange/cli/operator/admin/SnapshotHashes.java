@@ -13,7 +13,7 @@ final class SnapshotHashes {
      * Describes the hash on which the nodes agree.
      *
      * @param nodes the health of each node that has completed a snapshot.
-     * @throws UserError if there is none, or if two snapshots of the same log position differ.
+     * @throws UserError if these are no majority, or if two snapshots of the same log position differ.
      */
     static String compare(final List<NodeHealth> nodes, final int members) {
         if (nodes.isEmpty()) {
@@ -29,6 +29,10 @@ final class SnapshotHashes {
                     + compared.stream()
                             .map(node -> "node " + node.memberId() + " has " + hash(node))
                             .toList() + ". Keep their data folders, and replace the node that is in the minority");
+        }
+        if (2 * compared.size() <= members) {
+            throw new UserError("only " + compared.size() + " of " + members + " nodes can be compared, with the hash "
+                    + hash(first) + ": check the others' logs and status ports");
         }
         return String.format(
                 "%s (sequence %d)%n  from a snapshot, the same on %d of %d nodes",

@@ -44,18 +44,23 @@ final class SnapshotPauses {
     /**
      * Waits for each node to complete a new snapshot, and prints one line per node.
      *
-     * @throws UserError if a node that responds has not completed it.
+     * @throws UserError if a node that responds has not completed it, or a majority does not confirm it.
      */
     void print(final PrintWriter out) {
         boolean isMissing = false;
+        int completed = 0;
         for (int i = 0; i < before.length; i++) {
             final Health.Response health = awaitSnapshot(i);
             out.println("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
             out.flush();
             isMissing |= health.code() != 0 && count(health) <= before[i];
+            completed += count(health) > Math.max(0, before[i]) ? 1 : 0;
         }
         if (isMissing) {
             throw new UserError("not every running node has completed the snapshot: check their logs");
+        }
+        if (2 * completed <= before.length) {
+            throw new UserError("the snapshot was requested, but most nodes do not confirm it on their status ports");
         }
     }
 

@@ -12,10 +12,13 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
+import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,7 +103,10 @@ final class WithdrawalActions {
     @Command(
             name = "withdrawals",
             description = {"Lists open withdrawals, which are held until they are paid.", ListingCommand.ACCESS})
-    static final class Listing extends ListingCommand {
+    static final class Listing extends ListingCommand implements UsesRunningSettings {
+        @Mixin
+        private PostgresSettings postgres;
+
         @Parameters(arity = "0..1", paramLabel = "ACCOUNT", description = "Only of this account")
         private Long account;
 
@@ -112,7 +118,24 @@ final class WithdrawalActions {
                             : StateQuery.account(account, Detail.WITHDRAWALS),
                     "WITHDRAWAL -12, ACCOUNT -10, ASSET -6, AMOUNT 20, FEE 14, REQUESTED -27, ADDRESS",
                     Listing::rows);
+            warnOfPauses();
             return 0;
+        }
+
+        /** Writes to the error stream, because scripts read the table. */
+        private void warnOfPauses() {
+            final PrintWriter err = spec.commandLine().getErr();
+            try (Connection connection =
+                    postgres.connections(data, "exchange-withdrawals").getConnection()) {
+                final Set<String> paused = new TreeSet<>(CheckRecords.pausedAssets(connection));
+                if (!paused.isEmpty()) {
+                    err.println(
+                            Echo.warning("do not pay these assets, which are paused: " + String.join(", ", paused)));
+                }
+            } catch (final SQLException | UserError ex) {
+                err.println(Echo.warning("PostgreSQL cannot be used, so it is unknown whether payments are paused"));
+            }
+            err.flush();
         }
 
         private static void rows(final StatePage page, final Table table) {

@@ -1,11 +1,14 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.node.backup.NodeBackup;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +20,10 @@ import java.util.stream.Stream;
 
 /** The folder that holds all backups and pgBackRest's repository. */
 record BackupFolder(Path path) {
-    private static final Pattern PART =
-            Pattern.compile("(backup-\\d{8}-\\d{6}-\\d{3}Z)(\\.restore-point|\\.postgres(\\.gz\\.enc)?|\\.rehearsed)?");
+    private static final Pattern PART = Pattern.compile(
+            "(backup-\\d{8}-\\d{6}-\\d{3}Z)(\\.restore-point|\\.postgres(\\.gz\\.enc|\\.sha256)?" + "|\\.rehearsed)?");
     private static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(30);
+    private static final String COMPLETE = ".complete";
     private static final long KIB = 1_024;
 
     /** Returns the backups, oldest first. */
@@ -51,6 +55,32 @@ record BackupFolder(Path path) {
     /** The file that {@code exchange backups} locks during a backup. It is never deleted. */
     Path roundLock() {
         return path.resolve(".round");
+    }
+
+    /** Records the time of a backup of which all parts have succeeded, including the off-site copy. */
+    void markComplete(final Instant time) throws IOException {
+        DurableFiles.replace(path.resolve(COMPLETE), (time + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * Returns the time of the newest complete backup that is still there. A folder without such a record gets one for
+     * its newest pair, so that later pairs count only if they are complete.
+     */
+    Optional<Instant> newestComplete() throws IOException {
+        final Optional<Instant> pair = newest(StoredBackup::isPair).map(StoredBackup::time);
+        if (pair.isEmpty()) {
+            return pair;
+        }
+        final Path record = path.resolve(COMPLETE);
+        if (!Files.exists(record)) {
+            markComplete(pair.get());
+        }
+        try {
+            final Instant complete = Instant.parse(Files.readString(record).strip());
+            return Optional.of(complete.isBefore(pair.get()) ? complete : pair.get());
+        } catch (final DateTimeParseException ex) {
+            throw new IOException(record + " is damaged: delete it", ex);
+        }
     }
 
     Path repository() {
@@ -93,9 +123,15 @@ record BackupFolder(Path path) {
     /** Returns the time of the last clean rehearsal, or of the oldest backup if there was none. */
     Optional<Instant> unrehearsedSince() throws IOException {
         final Optional<StoredBackup> rehearsed = newest(StoredBackup::isRehearsed);
-        return rehearsed.isPresent()
-                ? Optional.of(Files.getLastModifiedTime(rehearsed.get().rehearsalFile())
-                        .toInstant())
-                : backups().stream().findFirst().map(StoredBackup::time);
+        if (rehearsed.isPresent()) {
+            return Optional.of(
+                    Files.getLastModifiedTime(rehearsed.get().rehearsalFile()).toInstant());
+        }
+        // The oldest backup moves on as backups are pruned, whereas the lock's file keeps the time of the first round.
+        final Stream<Instant> firstRound = Files.exists(roundLock())
+                ? Stream.of(Files.getLastModifiedTime(roundLock()).toInstant())
+                : Stream.empty();
+        return Stream.concat(firstRound, backups().stream().map(StoredBackup::time))
+                .min(Instant::compareTo);
     }
 }

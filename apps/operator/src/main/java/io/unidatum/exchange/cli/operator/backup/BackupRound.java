@@ -77,6 +77,7 @@ final class BackupRound implements Backups.BackupTask {
             if (!problems.isEmpty()) {
                 throw new IOException(String.join("; ", problems));
             }
+            folder.markComplete(time);
             onComplete.accept(time);
         }
     }
@@ -122,6 +123,7 @@ final class BackupRound implements Backups.BackupTask {
             LOGGER.warn("event=backup_failed reason={}", String.join("; ", problems));
             problems.clear();
         } else if (point != null) {
+            run("nodes", () -> folder.markComplete(time));
             onComplete.accept(time);
         }
     }

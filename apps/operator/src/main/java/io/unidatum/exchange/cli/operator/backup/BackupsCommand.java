@@ -75,8 +75,7 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
     private AutoCloseable launch(final BackupFolder folder) throws IOException {
         final AtomicReference<Backups> running = new AtomicReference<>();
         final BackupRound round = round(folder, () -> running.get().isStopped());
-        final Instant newest =
-                folder.newest(StoredBackup::isPair).map(StoredBackup::time).orElse(null);
+        final Instant newest = folder.newestComplete().orElse(null);
         running.set(new Backups(round, backup.interval(), newest, Clock.systemUTC()));
         final Metrics metrics = new Metrics("backups");
         HealthMetrics.of(metrics, running.get()::health)

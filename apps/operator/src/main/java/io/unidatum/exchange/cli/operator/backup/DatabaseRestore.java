@@ -6,15 +6,18 @@ import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
@@ -25,6 +28,7 @@ final class DatabaseRestore {
     static final String END = "end";
 
     private static final String TARGET_NOT_REACHED = "recovery ended before configured recovery target";
+    private static final byte[] DUMP_MAGIC = "PGDMP".getBytes(StandardCharsets.US_ASCII);
     private static final int SOCKET_PORT = 5_432;
     private static final DateTimeFormatter TARGET_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
@@ -63,13 +67,14 @@ final class DatabaseRestore {
         return point == null;
     }
 
-    /** Checks that a dump can be read, or that a restore point's base backup and WAL are there. */
-    void check() throws IOException, InterruptedException {
+    /**
+     * Checks that a dump is unchanged, or that a restore point's base backup and WAL are there.
+     *
+     * @return what could not be verified.
+     */
+    Optional<String> check() throws IOException, InterruptedException {
         if (isDump()) {
-            try (InputStream dump = openDump()) {
-                dump.transferTo(OutputStream.nullOutputStream());
-            }
-            return;
+            return checkDump();
         }
         final List<BaseBackup> chain = repository.chainOf(point);
         for (final BaseBackup base : chain) {
@@ -79,6 +84,29 @@ final class DatabaseRestore {
         }
         if (!new WalArchive(repository, chain.get(0)).reaches(point)) {
             throw new IOException("the WAL of this restore point is incomplete: use another backup");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> checkDump() throws IOException {
+        copyDump(OutputStream.nullOutputStream());
+        if (Files.exists(backup.dumpHashFile())) {
+            return Optional.empty();
+        }
+        try (InputStream dump = openDump()) {
+            if (!Arrays.equals(dump.readNBytes(DUMP_MAGIC.length), DUMP_MAGIC)) {
+                throw new IOException("the " + describe() + " is no dump of PostgreSQL: use another backup");
+            }
+        }
+        return Optional.of("an earlier release made this backup without a hash of its dump, so the check cannot verify"
+                + " that the dump is complete and unchanged");
+    }
+
+    private void copyDump(final OutputStream copy) throws IOException {
+        final String hash = DumpBackups.hashOf(openDump(), copy);
+        final Path stored = backup.dumpHashFile();
+        if (Files.exists(stored) && !Files.readString(stored).strip().equals(hash)) {
+            throw new IOException("the " + describe() + " is damaged, because its hash differs: use another backup");
         }
     }
 
@@ -228,14 +256,12 @@ final class DatabaseRestore {
         if (Files.exists(target)) {
             throw new UserError(target + " exists, and this backup has a dump: name a new file");
         }
-        try (InputStream dump = openDump()) {
-            PrivateFolder.createFile(target);
-            try (OutputStream out = Files.newOutputStream(target)) {
-                dump.transferTo(out);
-            } catch (final IOException ex) {
-                Files.delete(target);
-                throw ex;
-            }
+        PrivateFolder.createFile(target);
+        try (OutputStream out = Files.newOutputStream(target)) {
+            copyDump(out);
+        } catch (final IOException | RuntimeException ex) {
+            Files.delete(target);
+            throw ex;
         }
     }
 

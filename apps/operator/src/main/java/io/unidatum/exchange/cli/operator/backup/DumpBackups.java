@@ -4,12 +4,18 @@ import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.Sha256;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestInputStream;
 import java.time.Instant;
+import java.util.HexFormat;
 
 /** Dumps the whole database each time, for a small one or a server whose files are out of reach. */
 final class DumpBackups implements DatabaseBackups {
@@ -44,12 +50,13 @@ final class DumpBackups implements DatabaseBackups {
         try {
             Files.createFile(plain, OWNER_ONLY);
             PostgresDump.run(postgres, data, "--format=custom", "--file=" + plain);
+            final String hash = hashOf(Files.newInputStream(plain), OutputStream.nullOutputStream());
             if (cipher == null) {
-                return backup -> DurableFiles.move(plain, backup.dumpFile());
+                return backup -> store(hash, backup, plain, backup.dumpFile());
             }
             cipher.encrypt(plain, encrypted);
             Files.delete(plain);
-            return backup -> DurableFiles.move(encrypted, backup.encryptedDumpFile());
+            return backup -> store(hash, backup, encrypted, backup.encryptedDumpFile());
         } catch (final IOException | InterruptedException | RuntimeException ex) {
             deleteUnfinished();
             throw ex;
@@ -59,6 +66,21 @@ final class DumpBackups implements DatabaseBackups {
     @Override
     public Result markRestorePoint() {
         return null;
+    }
+
+    /** Copies a dump, closes its stream, and returns the text for its {@link StoredBackup#dumpHashFile}. */
+    static String hashOf(final InputStream dump, final OutputStream copy) throws IOException {
+        try (DigestInputStream in = new DigestInputStream(dump, Sha256.digest())) {
+            in.transferTo(copy);
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        }
+    }
+
+    /** The hash comes first, because the dump makes the backup a pair. */
+    private static void store(final String hash, final StoredBackup backup, final Path dump, final Path target)
+            throws IOException {
+        DurableFiles.replace(backup.dumpHashFile(), (hash + "\n").getBytes(StandardCharsets.US_ASCII));
+        DurableFiles.move(dump, target);
     }
 
     private void deleteUnfinished() throws IOException {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,24 @@ final class EncryptedCopies {
             run(TIMEOUT, command);
         } finally {
             prune(generations, maxBytes);
+        }
+    }
+
+    /**
+     * Fails if restic is missing, or cannot open a repository that has earlier copies. It changes nothing.
+     *
+     * @return what could not be verified.
+     */
+    Optional<String> check() throws IOException, InterruptedException {
+        run(SHORT_TIMEOUT, List.of("version"));
+        try {
+            run(SHORT_TIMEOUT, List.of("cat", "config", "--no-lock", "--no-cache"));
+            return Optional.empty();
+        } catch (final IOException closed) {
+            if (Files.exists(marker)) {
+                throw closed;
+            }
+            return Optional.of("restic cannot open it yet, and the first backup will try to create it");
         }
     }
 

@@ -34,13 +34,13 @@ public final class LostRecords {
                         + " taker_account, sequence, traded_at FROM trades_decimal WHERE sequence > ?"
                         + " ORDER BY sequence"),
         new Section(
-                "Deposits credited: they are on chain",
+                "Deposits credited",
                 "SELECT encode(d.deposit_id, 'hex') AS deposit, d.account_id, a.name AS asset,"
                         + " decimal8(d.amount) AS amount, d.sequence, d.credited_at,"
                         + " to_jsonb(d) ->> 'reference' AS reference FROM deposits d"
                         + " JOIN assets a USING (asset_id) WHERE d.sequence > ? ORDER BY d.sequence"),
         new Section(
-                "Withdrawals requested, or ended: the completed ones are on chain",
+                "Withdrawals requested, or ended",
                 "SELECT w.withdrawal_id, w.account_id, a.name AS asset, decimal8(w.amount) AS amount, w.address,"
                         + " withdrawal_state_name(w.state) AS state, encode(w.transaction_id, 'hex') AS transaction,"
                         + " w.requested_sequence, w.ended_sequence, to_jsonb(w) ->> 'beneficiary' AS beneficiary,"
@@ -82,6 +82,12 @@ public final class LostRecords {
             if (stored < sequence) {
                 out.println("PostgreSQL is at sequence " + stored + ", behind " + sequence
                         + ": it cannot show what is lost");
+                printJournalAdvice(sequence);
+                return 1;
+            }
+            if (stored == sequence && Sql.number(connection, LAST_EVENT) > sequence) {
+                out.println("PostgreSQL is at sequence " + stored + ", but settlement has seen later events, which"
+                        + " the ledger cannot show");
                 printJournalAdvice(sequence);
                 return 1;
             }

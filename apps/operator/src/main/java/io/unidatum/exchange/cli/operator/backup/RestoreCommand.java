@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
     private static final Path LATEST = Path.of("latest");
     private static final int UNFINISHED = 2;
     private static final String COMPLETE = "The backup is complete and unchanged.";
+    private static final String NODES_COMPLETE = "The nodes' files are complete and unchanged.";
 
     @Mixin
     private ClusterSettings cluster;
@@ -198,15 +200,16 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         restore.verify();
         if (!stored.hasDatabase()) {
             // This is no error, because 'exchange backup' leaves the database to the operator's own tools.
-            out().println("The nodes' files are complete and unchanged.");
+            out().println(NODES_COMPLETE);
             out().println("Warning: PostgreSQL is not part of this backup. You also need a backup of the database "
                     + "that is no newer.");
         } else if (checkOnly) {
-            database(stored).check();
-            out().println(COMPLETE);
+            final Optional<String> unverified = database(stored).check();
+            out().println(unverified.isEmpty() ? COMPLETE : NODES_COMPLETE);
+            unverified.ifPresent(doubt -> out().println("Warning: " + doubt + "."));
             out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
         } else {
-            out().println(COMPLETE);
+            out().println(NODES_COMPLETE);
         }
         if (!checkOnly) {
             restore(restore);
@@ -221,12 +224,22 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             throw new UserError(ledgerScript + " exists, and may be all that is left of a ledger: name a new file");
         }
         try (PrintWriter script = new PrintWriter(Files.newBufferedWriter(ledgerScript))) {
-            new PreviousLedger(postgres.connections(data, "exchange-restore")).save(script);
+            new PreviousLedger(postgres.connections(data, "exchange-restore")).save(script, backupSequence());
             if (script.checkError()) {
                 throw new IOException(ledgerScript + " cannot be written");
             }
         }
         return 0;
+    }
+
+    /** Returns 0 if the backup cannot be read here, because the ledger must be saved all the same. */
+    private long backupSequence() {
+        try {
+            final boolean isLatest = backup.equals(LATEST) && !Files.exists(backup);
+            return BackupManifest.read(isLatest ? latest().nodes() : backup).sequence();
+        } catch (final IOException | BackupException | UserError ex) {
+            return 0;
+        }
     }
 
     private StoredBackup latest() throws IOException {

@@ -36,6 +36,11 @@ record StoredBackup(Path nodes) implements Generations.Member {
         return sibling(".postgres" + BackupCipher.SUFFIX);
     }
 
+    /** The SHA-256 of the unencrypted dump, in hex. Backups of version 0.5.0 and earlier have none. */
+    Path dumpHashFile() {
+        return sibling(".postgres.sha256");
+    }
+
     /** The report of a clean rehearsal. */
     Path rehearsalFile() {
         return sibling(".rehearsed");
@@ -67,7 +72,7 @@ record StoredBackup(Path nodes) implements Generations.Member {
 
     /** Returns the parts that exist. */
     List<Path> files() {
-        return Stream.of(nodes, pointFile(), dumpFile(), encryptedDumpFile(), rehearsalFile())
+        return Stream.of(nodes, pointFile(), dumpFile(), encryptedDumpFile(), dumpHashFile(), rehearsalFile())
                 .filter(Files::exists)
                 .toList();
     }

@@ -201,6 +201,8 @@ final class DeploymentSecrets {
         expectedKeys().forEach(key -> requireFile(key, problems));
         if (!Files.exists(root.resolve(SEED))) {
             problems.add(SEED + (isMade() ? LOST_SEED : MISSING));
+        } else {
+            requireFile(SEED, problems);
         }
         for (final Password password : passwords()) {
             final Path file = Path.of(password.folders().get(0), password.file());
@@ -239,6 +241,9 @@ final class DeploymentSecrets {
         final boolean isThere = Files.exists(root.resolve(file));
         if (!isThere) {
             problems.add(file + MISSING);
+        } else if (root.resolve(file).toFile().length() == 0) {
+            problems.add(file + " is empty: bring it back from your offline copy");
+            return false;
         }
         return isThere;
     }

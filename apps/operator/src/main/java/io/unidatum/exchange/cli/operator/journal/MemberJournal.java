@@ -60,6 +60,16 @@ final class MemberJournal {
         return nodeDir == null ? readNode(handler) : readFolder(handler);
     }
 
+    /** Fails if {@code --until} names an event that was not read, so that the hash of another is not taken for its. */
+    void requireUntil(final Range range) {
+        if (until != null
+                && until > 0
+                && (range.firstSequence() == 0 || range.end().sequence() < until)) {
+            throw new UserError("nothing is verified at sequence " + until + ": the journal of member " + memberId
+                    + " does not have it, or --after leaves it out");
+        }
+    }
+
     private Range readFolder(final JournalHandler handler) {
         final long from = after == null ? 0 : after;
         final BoundedJournalHandler last = new BoundedJournalHandler(handler, until == null ? Long.MAX_VALUE : until);

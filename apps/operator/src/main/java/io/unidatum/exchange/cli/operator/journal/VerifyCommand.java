@@ -26,6 +26,7 @@ final class VerifyCommand extends BaseCommand implements UsesRunningSettings {
     public Integer call() {
         final PrintWriter out = out();
         final MemberJournal.Range range = journal.read(new StateHashes(out));
+        journal.requireUntil(range);
         out.printf(
                 "member %d sequence %d to %d position %d chainHash %s%n",
                 range.memberId(),

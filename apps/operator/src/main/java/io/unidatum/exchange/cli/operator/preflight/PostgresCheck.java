@@ -58,6 +58,9 @@ final class PostgresCheck {
                                 "SELECT has_database_privilege(current_user, current_database(), 'CREATE')"
                                         + " AND has_schema_privilege(current_user, 'public', 'CREATE')"))) {
             findings.fail(POSTGRES, "the user may not create tables: make it the database's owner");
+        } else if (createsTables && "t".equals(text(statement, "SELECT pg_is_in_recovery()"))) {
+            findings.warn(
+                    POSTGRES, address + " has only a replica, to which nothing can be written until its promotion");
         } else {
             findings.ok(POSTGRES, "version " + version + " at " + address);
         }

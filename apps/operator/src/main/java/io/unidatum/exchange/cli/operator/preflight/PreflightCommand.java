@@ -358,6 +358,7 @@ public final class PreflightCommand extends ClusterCommand
     }
 
     private void backups(final Findings findings) {
+        backupTargets(findings);
         if (backup.usesPgBackRest()) {
             pgBackRest(findings);
             return;
@@ -370,10 +371,35 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
+    private void backupTargets(final Findings findings) {
+        try {
+            BackupCheck.folder(backup.folder(data));
+            findings.ok("BACKUP_FOLDER", "can be written");
+        } catch (final IOException ex) {
+            findings.fail("BACKUP_FOLDER", ex.getMessage());
+        }
+        if (backup.repository().isEmpty()) {
+            return;
+        }
+        try {
+            BackupCheck.offSite(backup, data)
+                    .ifPresentOrElse(
+                            doubt -> findings.warn("BACKUP_REPOSITORY", doubt),
+                            () -> findings.ok("BACKUP_REPOSITORY", "restic can open it"));
+        } catch (final IOException ex) {
+            findings.fail("BACKUP_REPOSITORY", ex.getMessage());
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void pgBackRest(final Findings findings) {
         try {
-            BackupCheck.pgBackRest(backup, backupKey.required(data), data, postgres.connections(data, "preflight"));
-            findings.ok("pgBackRest", "can read its repository, and PostgreSQL archives its WAL");
+            BackupCheck.pgBackRest(backup, backupKey.required(data), data, postgres.connections(data, "preflight"))
+                    .ifPresentOrElse(
+                            doubt -> findings.warn("pgBackRest", "can read its repository, but " + doubt),
+                            () -> findings.ok(
+                                    "pgBackRest", "can read its repository, and PostgreSQL archives its WAL"));
         } catch (final IOException | SQLException | UserError ex) {
             findings.fail("pgBackRest", ex.getMessage());
         } catch (final InterruptedException ex) {
@@ -405,6 +431,9 @@ public final class PreflightCommand extends ClusterCommand
             if (gateway.ctx.maxOrdersPerSecondPerAccount == 0) {
                 findings.warn("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
             }
+        }
+        if (parts.contains(HostProcess.ACCOUNTS) && accounts.get().isDevelopment()) {
+            findings.fail("MAIL_SERVER", "with 'show', anybody gets any customer's password link: name a mail server");
         }
         if (parts.contains(HostProcess.LEDGER) && ledger.settlement.developmentFunding) {
             findings.fail("DECOIN_DEVELOPMENT_FUNDING", "unbacked DEC would be minted: set it to false");

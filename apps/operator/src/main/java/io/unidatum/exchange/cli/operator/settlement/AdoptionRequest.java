@@ -26,6 +26,8 @@ public final class AdoptionRequest {
     private static final String STATE = """
             SELECT resume IS NULL, stop_reason, renewed_at > clock_timestamp() - interval '5 s'
             FROM settlement_control, ledger_lease""";
+    private static final String AUDITED =
+            "SELECT stop_reason FROM settlement_control WHERE stop_reason IS NOT NULL OR NOT awaits_audit";
     private static final String FOUND = """
             SELECT line FROM (
               SELECT kind, NULL::bigint AS subject, CASE kind WHEN 'sweep' THEN 'sweeps of deposits: ' ELSE
@@ -38,6 +40,7 @@ public final class AdoptionRequest {
             ORDER BY kind DESC, subject""";
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long AUDIT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final String LOST = """
             SELECT tx_id, subject, recipient, amount, network_fee FROM settlement_adoptions
             WHERE NOT is_booked AND NOT taken_off ORDER BY subject""";
@@ -68,7 +71,8 @@ public final class AdoptionRequest {
     }
 
     /**
-     * Submits the request, which stops settlement, and waits until the ledger adapter has executed it.
+     * Submits the request, which stops settlement, and waits until the ledger adapter has executed it. Settlement
+     * counts as resumed only once its audit has found all wallets as the records have them.
      *
      * @param shouldAdopt true to adopt the transfers, false to only list them.
      * @param sequence the journal sequence that the ledger must reach first, so that it has all known withdrawals.
@@ -84,7 +88,22 @@ public final class AdoptionRequest {
         if (givenAt == null) {
             throw new UserError("settlement has never run on this database: start the ledger adapter first");
         }
-        return await();
+        final String stopReason = await();
+        return stopReason == null ? awaitAudit() : stopReason;
+    }
+
+    private String awaitAudit() throws SQLException {
+        final long deadlineNs = System.nanoTime() + AUDIT_TIMEOUT_NS;
+        while (System.nanoTime() < deadlineNs) {
+            try (Connection connection = database.getConnection()) {
+                final List<String> verdict = Sql.list(connection, AUDITED, row -> row.getString(1));
+                if (!verdict.isEmpty()) {
+                    return verdict.get(0);
+                }
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        throw new UserError("the wallets have not been compared with the chain: see the ledger adapter's /health");
     }
 
     private String await() throws SQLException {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.settlement;
 
+import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -102,9 +103,12 @@ public final class PreviousLedger {
     /**
      * Writes SQL that fills an empty database with everything that this class reads. A physical restore replaces the
      * whole server, so the ledger itself cannot be kept under another name. The scripts of several restores can be
-     * loaded into one database, since each may know ids and withdrawals that the others lack.
+     * loaded into one database, since each may know ids and withdrawals that the others lack. The script also has the
+     * extract of a {@link ReplacedDatabase}.
+     *
+     * @param after the sequence up to which the backup has the changes.
      */
-    public void save(final PrintWriter script) throws SQLException {
+    public void save(final PrintWriter script, final long after) throws SQLException {
         try (Connection connection = database.getConnection()) {
             final LastIds ids = lastIds();
             script.print(SAVED_TABLES.formatted(ids.order(), ids.trade(), lastAccount()));
@@ -116,6 +120,7 @@ public final class PreviousLedger {
                     script.println(rows.getString(1));
                 }
             }
+            ReplacedDatabase.save(connection, after, script);
             script.println("COMMIT;");
         }
     }

@@ -20,6 +20,7 @@ import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.HeapHealth;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +39,6 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Exit code 0 if the exchange is healthy, else 1."})
 public final class StatusCommand extends ClusterCommand implements UsesRunningSettings {
     private static final String LINE = "%-14s %8s  %-9s %s%n";
-
-    /** Name prefixes of the processes that the first gateway's health does not cover. */
-    private static final List<String> UNWATCHED =
-            List.of(ProcessNames.GATEWAY + "-", ProcessNames.ACCOUNTS, ProcessNames.VAULT, ProcessNames.GATE);
 
     @Mixin
     private GatewaySettings gateway;
@@ -91,14 +88,19 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
             final String pid = identity == null ? "-" : Long.toString(identity.pid());
             if (identity == null) {
                 out.printf(LINE, name, pid, "STOPPED", "");
+                problems.add(name + " has stopped");
             } else {
-                problemOf(name, describe(out, name, pid, health)).ifPresent(problems::add);
+                describe(out, name, pid, health).ifPresent(problems::add);
             }
         }
         final HealthSummary summary = health.summary();
         final String reported = summary.status();
         final String overall = reported.equals("healthy") && !problems.isEmpty() ? "degraded" : reported;
-        health.components().map(GatewayFindings::of).ifPresent(problems::addAll);
+        for (final String finding : health.components().map(GatewayFindings::of).orElse(List.of())) {
+            // A finding has the cause, and so replaces the process's own status.
+            problems.removeIf(finding::startsWith);
+            problems.add(finding);
+        }
         out.println();
         final String reason = summary.reason().isEmpty() ? String.join(", ", problems) : summary.reason();
         out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
@@ -125,61 +127,47 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return lines.print(out) ? 0 : 1;
     }
 
-    /**
-     * Returns a problem that the gateway's health may not show: the process is out of heap, or it does not respond and
-     * the gateway does not monitor it.
-     */
-    private static Optional<String> problemOf(final String name, final HealthSummary health) {
-        if (health.isStarved()) {
-            return Optional.of(name + " is out of heap");
-        }
-        final boolean isSilent = health.status().isEmpty() && UNWATCHED.stream().anyMatch(name::startsWith);
-        return isSilent ? Optional.of(name + " does not answer") : Optional.empty();
-    }
-
-    /** Prints the status line of a process and returns its health. */
-    private HealthSummary describe(
-            final PrintWriter out, final String name, final String pid, final Health.Response health) {
+    /** Prints the status line of a process, and returns its problem if the process reports its own health. */
+    private Optional<String> describe(
+            final PrintWriter out, final String name, final String pid, final Health.Response firstGateway) {
         if (name.startsWith("node-")) {
             final MemberEndpoints member = cluster.members().get(Integer.parseInt(name.substring("node-".length())));
             final Health.Response node = Health.of(member.status());
             out.printf(LINE, name, pid, status(node), StatusLines.ofNode(node));
-            return node.summary();
+            return ProcessVerdict.problem(name, node);
         }
-        final HealthSummary component = component(name, health);
+        final int dash = name.lastIndexOf('-');
+        final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");
+        final int copy = isCopy ? Integer.parseInt(name.substring(dash + 1)) : 0;
+        final String part = isCopy ? name.substring(0, dash) : name;
+        final Optional<Health.Response> own =
+                statusPort(part, copy).map(port -> Health.of(network.connectHost() + ":" + port));
+        final HealthSummary component = own.isEmpty() || part.equals(ProcessNames.GATEWAY)
+                ? reportedBy(own.orElse(firstGateway), part.equals(ProcessNames.DEVNET) ? "decoin" : part)
+                : own.get().summary();
         out.printf(
                 LINE,
                 name,
                 pid,
                 component.status().isEmpty() ? "running" : component.status(),
                 StatusLines.of(component));
-        return component;
+        // The first gateway's health is the verdict to which the problems are added.
+        return own.filter(response -> !name.equals(ProcessNames.GATEWAY) || component.isStarved())
+                .flatMap(response -> ProcessVerdict.problem(name, response));
     }
 
-    /** Returns a component's health. Exchange processes are queried directly; the first gateway reports the others. */
-    private HealthSummary component(final String name, final Health.Response health) {
-        final int dash = name.lastIndexOf('-');
-        final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");
-        final int copy = isCopy ? Integer.parseInt(name.substring(dash + 1)) : 0;
-        final String part = isCopy ? name.substring(0, dash) : name;
-        return switch (part) {
-            case ProcessNames.GATEWAY ->
-                reportedBy(Health.of(network.connectHost() + ":" + (tls.healthPort(gateway) + copy)), part);
-            case ProcessNames.MARKET_DATA ->
-                Health.of(network.connectHost() + ":" + (marketData.get().statusPort + copy))
-                        .summary();
-            case ProcessNames.LEDGER ->
-                Health.of(network.connectHost() + ":" + (ledger.adapter.statusPort + copy))
-                        .summary();
-            case ProcessNames.ACCOUNTS ->
-                Health.of(network.connectHost() + ":" + accounts.get().port).summary();
-            case ProcessNames.GATE ->
-                Health.of(network.connectHost() + ":" + gate.get().statusPort).summary();
-            case ProcessNames.VAULT ->
-                Health.of(network.connectHost() + ":" + vault.get().port).summary();
-            case ProcessNames.DEVNET -> reportedBy(health, "decoin");
-            default -> reportedBy(health, part);
-        };
+    /** Returns the port of a process's health; empty for a server, on which the first gateway reports. */
+    private Optional<Integer> statusPort(final String part, final int copy) {
+        return Optional.ofNullable(
+                switch (part) {
+                    case ProcessNames.GATEWAY -> tls.healthPort(gateway) + copy;
+                    case ProcessNames.MARKET_DATA -> marketData.get().statusPort + copy;
+                    case ProcessNames.LEDGER -> ledger.adapter.statusPort + copy;
+                    case ProcessNames.ACCOUNTS -> accounts.get().port;
+                    case ProcessNames.GATE -> gate.get().statusPort;
+                    case ProcessNames.VAULT -> vault.get().port;
+                    default -> (Integer) null;
+                });
     }
 
     /** Summarises one component of a gateway's health. */
@@ -211,7 +199,17 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
             return Integer.parseInt(name.substring("node-".length()))
                     < cluster.members().size();
         }
-        return List.of(ProcessNames.GATEWAY, ProcessNames.MARKET_DATA, ProcessNames.LEDGER)
-                .contains(name);
+        return switch (name) {
+            case ProcessNames.GATEWAY, ProcessNames.MARKET_DATA, ProcessNames.LEDGER -> true;
+            case ProcessNames.ACCOUNTS ->
+                gateway.accounts().contains(network.connectHost() + ":" + accounts.get().port);
+            case ProcessNames.VAULT -> isOwn(ledger.custody.vaultUrl, vault.get().port);
+            case ProcessNames.GATE -> isOwn(ledger.settlement.gateUrl, gate.get().port);
+            default -> false;
+        };
+    }
+
+    private boolean isOwn(final URI url, final int port) {
+        return url != null && network.connectHost().equals(url.getHost()) && url.getPort() == port;
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.status;
 
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.node.standby.StandbyHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthSummary;
@@ -59,13 +60,22 @@ final class StatusLines {
                     status.isEmpty() ? "DOWN" : status,
                     response.code() == 0 || line.isNode() ? ofNode(response) : of(response.summary()));
         }
-        final boolean isHealthy = lines.stream()
-                        .allMatch(line -> line.response().ok()
-                                && !line.response().summary().isStarved())
-                && lines.stream().anyMatch(line -> line.response().node().isLeader());
+        final List<String> problems = new ArrayList<>();
+        lines.forEach(
+                line -> ProcessVerdict.problem(line.name(), line.response()).ifPresent(problems::add));
+        if (lines.stream().noneMatch(line -> line.response().node().isLeader())) {
+            problems.add("no node leads");
+        }
+        final boolean isHealthy = problems.isEmpty();
         out.println();
         if (lines.stream().anyMatch(Line::isTooOld)) {
             out.println(UpgradeWindow.ADVICE + ".");
+        }
+        if (lines.stream().noneMatch(line -> line.name().equals(ProcessNames.GATEWAY))) {
+            out.println("No gateway was asked, because GATEWAY_STATUS is not set.");
+        }
+        if (!isHealthy) {
+            out.println("Problems: " + String.join(", ", problems) + ".");
         }
         out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
         return isHealthy;

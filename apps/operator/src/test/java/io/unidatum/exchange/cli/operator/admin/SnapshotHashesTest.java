@@ -25,6 +25,12 @@ class SnapshotHashesTest {
     }
 
     @Test
+    void shouldNotAcceptAMinority() {
+        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(node(0, 96, "aa")), 3))
+                .hasMessageContaining("only 1 of 3 nodes");
+    }
+
+    @Test
     void shouldFailWithoutASnapshot() {
         assertThatThrownBy(() -> SnapshotHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
     }

@@ -46,6 +46,16 @@ class BackupRoundTest {
     }
 
     @Test
+    void shouldNotTakeAPairWithoutItsOffSiteCopyForCompleteAfterARestart() throws Exception {
+        take();
+        failing = Set.of("copy");
+        assertThatThrownBy(this::take).hasMessage("off-site copy: no copy");
+
+        assertThat(backups()).hasSize(2).allMatch(StoredBackup::isPair);
+        assertThat(new BackupFolder(path).newestComplete()).contains(completed.get(0));
+    }
+
+    @Test
     void shouldBackUpTheNodesWithoutPostgres() throws Exception {
         failing = Set.of("base", "point", "copy");
 

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,26 @@ class DatabaseRestoreTest {
 
         assertThatThrownBy(() -> restore.writeTo(target, null)).hasMessageContaining("name a new file");
         assertThat(target).hasContent(DUMP);
+    }
+
+    @Test
+    void shouldVerifyADumpByItsHashOrSayThatItCannot() throws Exception {
+        assertThatThrownBy(restore::check).hasMessageContaining("is no dump");
+
+        Files.writeString(backup.dumpFile(), "PGDMP" + DUMP);
+        assertThat(restore.check()).get().asString().contains("cannot verify");
+
+        Files.writeString(
+                backup.dumpHashFile(),
+                DumpBackups.hashOf(Files.newInputStream(backup.dumpFile()), OutputStream.nullOutputStream()));
+        assertThat(restore.check()).isEmpty();
+
+        for (final String damaged : List.of("PGDMP" + DUMP.substring(1), "")) {
+            Files.writeString(backup.dumpFile(), damaged);
+            assertThatThrownBy(restore::check).hasMessageContaining("its hash differs");
+            assertThatThrownBy(() -> restore.writeTo(folder.resolve("dump"), null))
+                    .hasMessageContaining("its hash differs");
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +77,21 @@ class AdoptionRequestTest {
         assertThat(order.isDebited(1001, "withdrawal 8, paid by dd")).isFalse();
         order.markDebited(lost, 1001);
         assertThat(order.lostPayments()).isEmpty();
+    }
+
+    @Test
+    void shouldFailIfTheAuditAfterTheAdoptionStopsSettlementAgain() throws Exception {
+        final FutureTask<String> given = new FutureTask<>(() -> new AdoptionRequest(database(ledger)).submit(true, 7));
+        Daemons.start("adopt", given);
+        await().until(() -> update("UPDATE settlement_control SET resume = NULL, stop_reason = NULL,"
+                        + " awaits_audit = true WHERE resume_sequence = 7")
+                == 1);
+
+        await().during(Duration.ofMillis(600)).until(() -> !given.isDone());
+        execute("UPDATE settlement_control SET stop_reason = 'a wallet differs'");
+
+        assertThat(given.get(30, TimeUnit.SECONDS)).isEqualTo("a wallet differs");
+        execute("UPDATE settlement_control SET stop_reason = NULL, awaits_audit = false");
     }
 
     @Test

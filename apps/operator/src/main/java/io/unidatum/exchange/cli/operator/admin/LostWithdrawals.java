@@ -1,0 +1,149 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.recovery.Change;
+import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
+import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.Hash256;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Books the lost endings of withdrawals. Those that a chain has paid are booked by {@link AdoptionRun} and the ledger
+ * adapter, which know the payment itself, and are only verified here.
+ */
+record LostWithdrawals(RestoredLedger ledger, RepairSender sender) {
+    private static final int DIGITS_IN_REASON = 16;
+
+    /** Ends or debits the withdrawals that a bank or custodian has paid, and ends those that had failed. */
+    void book(final List<Change> changes) throws SQLException {
+        final List<Change> withdrawals =
+                changes.stream().filter(change -> change.is(Change.WITHDRAWAL)).toList();
+        final Set<Long> paid = withdrawals.stream()
+                .filter(withdrawal -> state(withdrawal) == WithdrawalState.COMPLETED)
+                .map(withdrawal -> withdrawal.number("id"))
+                .collect(Collectors.toSet());
+        for (final Change withdrawal : withdrawals) {
+            if (state(withdrawal) == WithdrawalState.COMPLETED) {
+                if (!withdrawal.flag("onChain") && !isBooked(withdrawal)) {
+                    bookPayment(withdrawal);
+                }
+            } else if (!paid.contains(withdrawal.number("id"))) {
+                bookUnpaid(withdrawal);
+            }
+        }
+    }
+
+    /** Returns the withdrawals that a chain had paid, and that are neither completed nor debited yet. */
+    List<Change> unbookedOnChain(final List<Change> changes) throws SQLException {
+        final List<Change> unbooked = new ArrayList<>();
+        for (final Change change : changes) {
+            if (change.is(Change.WITHDRAWAL)
+                    && state(change) == WithdrawalState.COMPLETED
+                    && change.flag("onChain")
+                    && !isBooked(change)) {
+                unbooked.add(change);
+            }
+        }
+        return unbooked;
+    }
+
+    void leaveUnconfirmed(final Change withdrawal) throws SQLException {
+        sender.leave(new Repair(
+                describe(withdrawal) + " was paid by " + withdrawal.text("transaction") + ", but the ledger adapter"
+                        + " has not booked that. Adopt again; only if the vault's record lacks the payment, run this",
+                isOpen(withdrawal) ? completion(withdrawal) : debit(withdrawal, reason(withdrawal))));
+    }
+
+    private void bookPayment(final Change withdrawal) throws SQLException {
+        final long account = withdrawal.account();
+        if (isOpen(withdrawal)) {
+            sender.send(describe(withdrawal) + " is completed again", completion(withdrawal), commands -> {
+                final EndWithdrawalEncoder command = commands.account(account).endWithdrawalWithReference();
+                command.withdrawalId(withdrawal.number("id"))
+                        .networkFee(withdrawal.number("networkFee"))
+                        .state(WithdrawalState.COMPLETED)
+                        .reason("")
+                        .reference(withdrawal.text("reference"));
+                Hash256.put(command.transactionId(), HexFormat.of().parseHex(withdrawal.text("transaction")));
+            });
+        } else {
+            final String reason = reason(withdrawal);
+            sender.send(
+                    describe(withdrawal) + " is debited, because it was paid",
+                    debit(withdrawal, reason),
+                    AdminRequests.adjust(account, (int) withdrawal.number("assetId"), -cost(withdrawal), reason));
+        }
+    }
+
+    private void bookUnpaid(final Change withdrawal) throws SQLException {
+        final long id = withdrawal.number("id");
+        if (state(withdrawal) == WithdrawalState.FAILED) {
+            if (isOpen(withdrawal)) {
+                sender.send(
+                        describe(withdrawal) + " has failed again",
+                        Repair.admin("end-withdrawal", id, "--failed"),
+                        AdapterCommands.failWithdrawal(withdrawal.account(), id, withdrawal.text("reason"))::encode);
+            }
+        } else if (!withdrawal.flag("onChain") && ledger.stateOf(withdrawal).isEmpty() && !isBooked(withdrawal)) {
+            sender.leave(new Repair(
+                    describe(withdrawal) + " to " + withdrawal.text("address") + " was open, and is lost."
+                            + " Run this only if your bank or custodian has paid it",
+                    debit(withdrawal, RestoredLedger.debitReason(withdrawal, "hand"))));
+        }
+    }
+
+    private boolean isOpen(final Change withdrawal) throws SQLException {
+        return ledger.stateOf(withdrawal)
+                .filter(state -> state != WithdrawalState.COMPLETED && state != WithdrawalState.FAILED)
+                .isPresent();
+    }
+
+    private boolean isBooked(final Change withdrawal) throws SQLException {
+        return ledger.stateOf(withdrawal).orElse(null) == WithdrawalState.COMPLETED || ledger.isDebited(withdrawal);
+    }
+
+    private static WithdrawalState state(final Change withdrawal) {
+        return WithdrawalState.get((short) withdrawal.number("state"));
+    }
+
+    /** Returns what has left the exchange. The rest of the fee stays with the customer. */
+    private static long cost(final Change withdrawal) {
+        return withdrawal.number("amount") + withdrawal.number("networkFee");
+    }
+
+    private static String reason(final Change withdrawal) {
+        return RestoredLedger.debitReason(
+                withdrawal, withdrawal.text("transaction").substring(0, DIGITS_IN_REASON));
+    }
+
+    private static String describe(final Change withdrawal) {
+        return "Withdrawal " + withdrawal.text("id") + " of " + withdrawal.decimal("amount") + " "
+                + withdrawal.text("asset") + " of account " + withdrawal.account();
+    }
+
+    private static String completion(final Change withdrawal) {
+        return Repair.admin(
+                "end-withdrawal",
+                withdrawal.text("id"),
+                "--completed=" + withdrawal.text("transaction"),
+                "--network-fee=" + withdrawal.decimal("networkFee"));
+    }
+
+    private static String debit(final Change withdrawal, final String reason) {
+        return Repair.admin(
+                "adjust",
+                "--reason=" + reason,
+                "--",
+                withdrawal.account(),
+                withdrawal.text("asset"),
+                Decimal8.format(-cost(withdrawal)));
+    }
+}

@@ -1,0 +1,58 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Sends the commands of a recovery, reports their effects, and collects what is left for the operator. */
+final class RepairSender {
+    private final OperatorClient client;
+    private final boolean dryRun;
+    private final PrintWriter out;
+    private final List<Repair> left = new ArrayList<>();
+
+    RepairSender(final OperatorClient client, final boolean dryRun, final PrintWriter out) {
+        this.client = client;
+        this.dryRun = dryRun;
+        this.out = out;
+    }
+
+    /**
+     * Sends commands one after the other, and reports their effect. A command without an outcome ends the recovery.
+     *
+     * @param byHand the operator's command for that effect, which is left to the operator after a reject.
+     * @return false after a reject.
+     */
+    boolean send(final String effect, final String byHand, final AdminRequest... requests) {
+        try {
+            for (final AdminRequest request : dryRun ? List.<AdminRequest>of() : List.of(requests)) {
+                AdminAction.apply(client, request);
+            }
+        } catch (final UserError ex) {
+            if (Stream.of(RejectReason.values()).noneMatch(reason -> Rejects.isCauseOf(reason, ex))) {
+                throw ex;
+            }
+            leave(new Repair("Not done: " + effect + ". It was " + ex.getMessage(), byHand));
+            return false;
+        }
+        report(effect);
+        return true;
+    }
+
+    void report(final String effect) {
+        out.println((dryRun ? "Without --dry-run: " : "") + effect);
+        out.flush();
+    }
+
+    void leave(final Repair repair) {
+        left.add(repair);
+    }
+
+    List<Repair> left() {
+        return List.copyOf(left);
+    }
+}

@@ -1,0 +1,149 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.recovery.Change;
+import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
+import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.Side;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Applies again the lost changes that took a permission away. It never grants one, because the change may be a thief's.
+ * Each step first looks at the restored ledger, so that it can be repeated, and overrules no later decision.
+ *
+ * @param ownKey the public key of the restoring operator, in hex.
+ */
+record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
+    private static final String REASON = "applied again after a restore";
+
+    /** Revokes API keys and roles, and blocks accounts. */
+    void revoke(final List<Change> changes) throws SQLException {
+        for (final Change change : changes) {
+            if (change.is(Change.ACCOUNT)) {
+                if (lacksStatus(change, AccountStatus.BLOCKED)) {
+                    block(change.account());
+                }
+            } else if (change.is(Change.API_KEY) || change.is(Change.PRINCIPAL)) {
+                ledger.latestLike(change)
+                        .filter(restored -> restored.time().isBefore(change.time()))
+                        .ifPresent(restored -> restrict(restored, change));
+            }
+        }
+    }
+
+    /** Closes accounts. Open withdrawals prevent that, so those that were paid must have been ended. */
+    void close(final List<Change> changes) throws SQLException {
+        for (final Change change : changes) {
+            final long account = change.account();
+            if (change.is(Change.ACCOUNT)
+                    && account < ReservedAccounts.FIRST_SUB_ACCOUNT
+                    && lacksStatus(change, AccountStatus.CLOSED)) {
+                final boolean isClosed = sender.send(
+                        "Account " + account + " is closed again",
+                        Repair.admin("close-account", account),
+                        commands -> commands.account(account)
+                                .firmMassCancel()
+                                .instrumentId(0)
+                                .side(Side.NULL_VAL),
+                        commands -> commands.account(account).closeAccount().reason(REASON));
+                if (!isClosed) {
+                    block(account);
+                }
+            }
+        }
+    }
+
+    /** Blocks an account. The ledger does not say whether the lost block has cancelled orders, so this one does. */
+    void block(final long account) {
+        sender.send(
+                "Account " + account + " is blocked, and its orders are cancelled",
+                Repair.admin("kill-switch", account),
+                commands -> commands.account(account).killSwitch().reason(REASON));
+    }
+
+    /** Revokes a key that its owner's list lacks. */
+    void revoke(final CustomerKeys.Key key) {
+        set(key, false, 0, "");
+    }
+
+    private boolean lacksStatus(final Change account, final AccountStatus status) throws SQLException {
+        return account.text("status").equals(status.name())
+                && ledger.hasAccount(account.account())
+                && !ledger.hasHadStatus(account);
+    }
+
+    private void restrict(final Change restored, final Change lost) {
+        if (lost.is(Change.API_KEY)) {
+            restrictKey(restored, lost);
+        } else {
+            restrictPrincipal(restored, lost);
+        }
+    }
+
+    private void restrictKey(final Change restored, final Change lost) {
+        // A new generation has replaced the secret, so the restored secret was revoked.
+        final boolean isEnabled = restored.flag("enabled")
+                && lost.flag("enabled")
+                && lost.number("generation") == restored.number("generation");
+        final int permissions = (int) (restored.number("permissions") & lost.number("permissions"));
+        // A disabled key without permissions tells the accounts service to erase the owner of a closed account.
+        final boolean hasFewerPermissions =
+                permissions != restored.number("permissions") && (isEnabled || permissions == 0);
+        if (isEnabled != restored.flag("enabled") || hasFewerPermissions) {
+            set(
+                    new CustomerKeys.Key(
+                            restored.number("apiKeyId"),
+                            restored.account(),
+                            restored.number("generation"),
+                            permissions),
+                    isEnabled,
+                    restored.number("expireTime"),
+                    restored.text("networks"));
+        }
+    }
+
+    private void set(
+            final CustomerKeys.Key key, final boolean isEnabled, final long expireTime, final String networks) {
+        sender.send(
+                "API key " + key.id() + " of account " + key.account() + " is "
+                        + (isEnabled ? "restricted again" : "revoked"),
+                Repair.admin("api-key", key.account(), "--id=" + key.id(), "--disable"),
+                commands -> commands.account(key.account())
+                        .setApiKey()
+                        .apiKeyId(key.id())
+                        .generation(key.generation())
+                        .enabled(isEnabled ? BooleanType.TRUE : BooleanType.FALSE)
+                        .expireTime(expireTime)
+                        .networks(networks)
+                        .permissions()
+                        .clear()
+                        .read((key.permissions() & Change.MAY_READ) != 0)
+                        .trade((key.permissions() & Change.MAY_TRADE) != 0)
+                        .withdraw((key.permissions() & Change.MAY_WITHDRAW) != 0));
+    }
+
+    private void restrictPrincipal(final Change restored, final Change lost) {
+        final String key = restored.text("publicKey");
+        final String role = restored.text("role");
+        if (!restored.flag("enabled")
+                || lost.flag("enabled") && lost.text("role").equals(role)) {
+            return;
+        }
+        final String command = Repair.admin("principal", role.toLowerCase(Locale.ROOT), key, "--disable");
+        if (key.equals(ownKey)) {
+            sender.report("Your own key stays enabled, although it had lost its role. To disable it: " + command);
+        } else {
+            sender.send(
+                    "Key " + key + " has lost the role " + role.toLowerCase(Locale.ROOT) + " again",
+                    command,
+                    AdminRequests.setPrincipal(HexFormat.of().parseHex(key), Role.valueOf(role), false));
+        }
+    }
+}

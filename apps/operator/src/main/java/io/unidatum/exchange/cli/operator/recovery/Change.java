@@ -1,0 +1,88 @@
+package io.unidatum.exchange.cli.operator.recovery;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.protocol.Decimal8;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+
+/**
+ * A change as a ledger has recorded it. Most are rows of {@code admin_audit}, and the others have the same form.
+ *
+ * @param sequence 0 for a change that only PostgreSQL records.
+ * @param event the name in {@code admin_audit}, or one of this class's constants.
+ * @param account 0 if the change concerns no account.
+ * @param details the fields of the audit, with the names {@code asset} and {@code market} beside their ids.
+ */
+public record Change(long sequence, Instant time, String event, long account, JsonNode details) {
+    public static final String DEPOSIT = "Deposit";
+    public static final String WITHDRAWAL = "Withdrawal";
+    public static final String INSTRUCTIONS = "DepositInstructions";
+    public static final String ACCOUNT = "AccountChanged";
+    public static final String API_KEY = "ApiKeyChanged";
+    public static final String BALANCE = "BalanceChanged";
+    public static final String PRINCIPAL = "PrincipalChanged";
+
+    // The bits of an API key's field "permissions".
+    public static final int MAY_READ = 1;
+    public static final int MAY_TRADE = 1 << 1;
+    public static final int MAY_WITHDRAW = 1 << 2;
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** Reads a row whose columns are this record's components. */
+    static Change read(final ResultSet row) throws SQLException {
+        return new Change(
+                row.getLong(1), row.getTimestamp(2).toInstant(), row.getString(3), row.getLong(4), json(row, 5));
+    }
+
+    static JsonNode json(final ResultSet row, final int column) throws SQLException {
+        try {
+            return MAPPER.readTree(row.getString(column));
+        } catch (final JsonProcessingException ex) {
+            throw new SQLException("PostgreSQL has returned invalid JSON", ex);
+        }
+    }
+
+    public boolean is(final String name) {
+        return event.equals(name);
+    }
+
+    /** Returns a field as text; empty if it is missing or null. */
+    public String text(final String field) {
+        return details.path(field).asText("");
+    }
+
+    public long number(final String field) {
+        return details.path(field).asLong();
+    }
+
+    public boolean flag(final String field) {
+        return details.path(field).asBoolean();
+    }
+
+    /** Returns an amount in whole units, as commands take it. */
+    public String decimal(final String field) {
+        return Decimal8.format(number(field));
+    }
+
+    /** Returns the fields that say which thing has changed. A later change of that thing supersedes this one. */
+    ObjectNode subject() {
+        return switch (event) {
+            case ACCOUNT -> fields();
+            case DEPOSIT, WITHDRAWAL -> fields("id");
+            case BALANCE -> fields("kind", "assetId", "amount", "reason");
+            // The restore itself halts every market, which must not count as a repetition.
+            case "InstrumentStatusChanged" -> fields("instrumentId", "reason");
+            default -> fields("apiKeyId", "publicKey", "assetId", "instrumentId", "feeTier", "consumer");
+        };
+    }
+
+    /** Returns a copy of some fields. */
+    public ObjectNode fields(final String... names) {
+        return details.<ObjectNode>deepCopy().retain(names);
+    }
+}

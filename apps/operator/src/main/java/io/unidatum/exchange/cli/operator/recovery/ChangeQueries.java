@@ -1,0 +1,99 @@
+package io.unidatum.exchange.cli.operator.recovery;
+
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The queries that extract from a whole database what a recovery compares. */
+final class ChangeQueries {
+    /**
+     * Selects the columns of {@link Change} for all that has happened after the sequence {@code %1$s}. It leaves out
+     * the events whose loss is harmless, those that the exchange repeats by itself, and a status that came with other
+     * events, as that of all markets does. Newer columns are read as JSON, because the database of an earlier
+     * release lacks them.
+     */
+    private static final String EVENTS = """
+            WITH chain_assets AS (
+              SELECT asset_id FROM network_payouts JOIN withdrawals USING (withdrawal_id)
+              UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control))
+            SELECT sequence, occurred_at, event, account_id, details FROM admin_audit a
+            WHERE sequence > %1$s
+              AND event NOT IN ('GenesisApplied', 'StateHashRecorded', 'ConnectionChanged', 'DeadManTimerSet',
+                'MakerProtectionChanged', 'FeeTierEarned', 'JournalSpaceChanged', 'SubAccountChanged')
+              AND (request_id <> '00000000-0000-0000-0000-000000000000'
+                OR event NOT IN ('InstrumentStatusChanged', 'ListingChanged'))
+              AND (event <> 'InstrumentStatusChanged' OR NOT EXISTS (SELECT FROM admin_audit b
+                WHERE b.sequence > %1$s AND b.sequence <> a.sequence
+                  AND b.request_id = a.request_id))
+            UNION ALL
+            SELECT sequence, credited_at, 'Deposit', account_id, jsonb_build_object(
+              'id', encode(deposit_id, 'hex'), 'assetId', asset_id, 'amount', amount::text,
+              'reference', to_jsonb(d) ->> 'reference',
+              'onChain', EXISTS (SELECT FROM chain_deposits c WHERE c.tx_id = encode(d.deposit_id, 'hex'))
+                OR EXISTS (SELECT FROM network_deposits n WHERE n.deposit_id = d.deposit_id))
+            FROM deposits d WHERE sequence > %1$s
+            UNION ALL
+            SELECT coalesce(ended_sequence, requested_sequence), coalesce(ended_at, requested_at), 'Withdrawal',
+              account_id, jsonb_build_object(
+                'id', withdrawal_id::text, 'assetId', asset_id, 'amount', amount::text, 'address', address,
+                'state', state, 'networkFee', network_fee::text, 'transaction', encode(transaction_id, 'hex'),
+                'reference', to_jsonb(w) ->> 'reference', 'reason', reason,
+                'onChain', CASE state WHEN 1 THEN asset_id IN (SELECT asset_id FROM chain_assets)
+                  ELSE EXISTS (SELECT FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
+                    OR EXISTS (SELECT FROM settlement_transfers t
+                      WHERE t.withdrawal_id = w.withdrawal_id AND t.state <> 'failed') END)
+            FROM withdrawals w WHERE ended_sequence > %1$s OR state = 1 AND requested_sequence > %1$s
+            """;
+
+    /** The latest deposit instructions of each asset, as a {@link Change}. */
+    static final String INSTRUCTIONS = """
+            SELECT DISTINCT ON (asset_id) 0::bigint, changed_at, 'DepositInstructions', NULL::bigint,
+              jsonb_build_object('assetId', asset_id, 'text', text) AS details
+            FROM deposit_instruction_changes ORDER BY asset_id, change_id DESC""";
+
+    private static final String WITH_NAMES = """
+            SELECT sequence, occurred_at, event, account_id, details || jsonb_strip_nulls(jsonb_build_object(
+              'asset', (SELECT name FROM assets WHERE asset_id = (details ->> 'assetId')::integer),
+              'market', (SELECT symbol FROM instruments WHERE instrument_id = (details ->> 'instrumentId')::bigint)))
+              AS details
+            FROM (%s) changes""";
+
+    /** Hashes show a change, but cannot be copied, and keep secrets and personal data out of a restore's record. */
+    static final String LOGINS = """
+            SELECT account AS account_id, jsonb_build_object(
+              'email', encode(sha256(convert_to(email_key, 'UTF8')), 'hex'),
+              'password', encode(sha256(convert_to(password_hash, 'UTF8')), 'hex'),
+              'app', encode(sha256(totp_secret), 'hex'),
+              'passkeys', ARRAY(SELECT encode(sha256(credential_id), 'hex') FROM people.passkey
+                WHERE person_id = p.person_id ORDER BY 1),
+              'codes', ARRAY(SELECT encode(sha256(code_hash), 'hex') FROM people.recovery_code
+                WHERE person_id = p.person_id ORDER BY 1),
+              'addresses', ARRAY(SELECT encode(sha256(convert_to(asset || ' ' || address, 'UTF8')), 'hex')
+                FROM people.withdrawal_address WHERE person_id = p.person_id ORDER BY 1),
+              'bookEnds', (SELECT extract(epoch FROM coalesce(ends_at, 'infinity'))::text FROM people.address_book
+                WHERE person_id = p.person_id)) AS details
+            FROM people.person p WHERE account IS NOT NULL""";
+
+    private ChangeQueries() {}
+
+    /** Whether a database is a ledger that has the tables which {@link #changes} reads. */
+    static boolean hasChanges(final Connection connection) throws SQLException {
+        return hasTable(connection, "network_payouts");
+    }
+
+    /** Whether a database has the tables that {@link #LOGINS} reads, of which this is the youngest. */
+    static boolean hasLogins(final Connection connection) throws SQLException {
+        return hasTable(connection, "people.message");
+    }
+
+    /** Returns the query for a database's changes after a sequence. */
+    static String changes(final Connection connection, final long after) throws SQLException {
+        final String instructions =
+                hasTable(connection, "deposit_instruction_changes") ? "UNION ALL (" + INSTRUCTIONS + ")" : "";
+        return WITH_NAMES.formatted(EVENTS.formatted(after) + instructions);
+    }
+
+    static boolean hasTable(final Connection connection, final String name) throws SQLException {
+        return Sql.is(connection, "SELECT to_regclass(?) IS NOT NULL", name);
+    }
+}

@@ -1,0 +1,191 @@
+package io.unidatum.exchange.cli.operator.recovery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The database that is in service, with the record of how far each replaced one has been compared with it. */
+public record RestoredLedger(Connection connection) {
+    /** The reason of each debit for a lost withdrawal begins like this, whichever way it was paid. */
+    private static final String PAID = "withdrawal %s, paid by ";
+
+    private static final Pattern DEBIT = Pattern.compile(PAID.formatted("\\d+") + ".*");
+    private static final String IS_CLOSED = """
+            SELECT EXISTS (SELECT FROM replaced_databases d WHERE logins_compared_at IS NULL AND ended_at > ?
+              OR ended_at = ? AND EXISTS (SELECT FROM payment_holds WHERE author IS NOT NULL
+                AND changed_at > d.reported_at))""";
+    /** Restored nodes may use a lost sequence again, but only at a later time. */
+    private static final String LAST_COMMON =
+            "SELECT coalesce(max(sequence), 0) FROM admin_audit WHERE sequence <= ? AND occurred_at <= ?";
+
+    private static final String AUDITED = """
+            SELECT sequence, occurred_at, event, account_id, details FROM admin_audit
+            WHERE event = ? AND details @> ?::jsonb AND\s""";
+    /** The first operator has its role from the genesis, and not from a change of principals. */
+    private static final String FIRST_OPERATOR = """
+            SELECT sequence, occurred_at, 'PrincipalChanged', account_id,
+              jsonb_build_object('publicKey', details ->> 'operatorKey', 'role', 'OPERATOR', 'enabled', true)
+            FROM admin_audit WHERE event = 'GenesisApplied' AND details ->> 'operatorKey' = ?""";
+
+    private static final String WITHDRAWAL_STATE =
+            "SELECT state FROM withdrawals WHERE withdrawal_id = ? AND account_id = ? AND amount = ?";
+    private static final String IS_DEBITED = """
+            SELECT EXISTS (SELECT FROM admin_audit WHERE account_id = ? AND event = 'BalanceChanged'
+              AND starts_with(details ->> 'reason', ?))""";
+
+    /** Whether a ledger adapter has created the tables that a recovery needs. */
+    public boolean isMigrated() throws SQLException {
+        return ChangeQueries.hasTable(connection, "replaced_databases");
+    }
+
+    public boolean hasLogins() throws SQLException {
+        return ChangeQueries.hasLogins(connection);
+    }
+
+    /**
+     * Whether a replaced database needs no further comparison. Either an earlier release has replaced it, or an
+     * operator has seen its report and resumed the exchange. Whatever was repaired by hand is thus not repaired again.
+     */
+    public boolean isClosed(final ReplacedDatabase replaced) throws SQLException {
+        return Sql.is(connection, IS_CLOSED, replaced.endedAt(), replaced.endedAt());
+    }
+
+    /** Records that the operator has been told what is left to repair. */
+    public void markReported(final ReplacedDatabase replaced) throws SQLException {
+        Sql.change(
+                connection,
+                "UPDATE replaced_databases SET reported_at = clock_timestamp()"
+                        + " WHERE ended_at = ? AND reported_at IS NULL",
+                replaced.endedAt());
+    }
+
+    /**
+     * Returns the changes that this ledger may lack, oldest first. Of several changes of one thing, only the last is
+     * returned. The debits of earlier recoveries are left out, because their withdrawals are debited again.
+     */
+    public List<Change> changesOf(final List<ReplacedDatabase> replaced) throws SQLException {
+        final List<Change> all = new ArrayList<>();
+        for (final ReplacedDatabase each : replaced) {
+            all.addAll(each.changesAfter(Sql.number(connection, LAST_COMMON, each.sequence(), each.journalTime())));
+        }
+        all.sort(Comparator.comparing(Change::time).thenComparing(Change::sequence));
+        final Map<List<Object>, Change> latest = new LinkedHashMap<>();
+        for (final Change change : all) {
+            if (!change.is(Change.BALANCE)
+                    || !DEBIT.matcher(change.text("reason")).matches()) {
+                final List<Object> key = key(change);
+                latest.remove(key);
+                latest.put(key, change);
+            }
+        }
+        return List.copyOf(latest.values());
+    }
+
+    private static List<Object> key(final Change change) {
+        final ObjectNode subject = change.subject();
+        if (change.is(Change.BALANCE)) {
+            // Equal adjustments add up.
+            subject.put("sequence", change.sequence());
+        } else if (change.is(Change.WITHDRAWAL)) {
+            // A payment stays made, whatever became of its withdrawal after an earlier restore.
+            subject.put("isPaid", change.number("state") == WithdrawalState.COMPLETED.value());
+        } else {
+            subject.remove("reason");
+        }
+        return List.of(change.event(), change.account(), subject);
+    }
+
+    /** Returns this ledger's last change of the same thing. */
+    public Optional<Change> latestLike(final Change change) throws SQLException {
+        if (change.is(Change.INSTRUCTIONS)) {
+            return Sql.list(connection, ChangeQueries.INSTRUCTIONS, Change::read).stream()
+                    .filter(own -> own.subject().equals(change.subject()))
+                    .findAny();
+        }
+        final List<Change> latest = audited(change, change.subject(), 1);
+        if (latest.isEmpty() && change.is(Change.PRINCIPAL)) {
+            return Optional.ofNullable(Sql.find(connection, FIRST_OPERATOR, Change::read, change.text("publicKey")));
+        }
+        return latest.stream().findFirst();
+    }
+
+    /** Whether this ledger has the change itself, or a later one of the same thing. */
+    public boolean isSuperseded(final Change change) throws SQLException {
+        return latestLike(change).filter(own -> isSince(own, change)).isPresent();
+    }
+
+    /** Whether an account was given the same status at that time or later. It may have been unblocked since. */
+    public boolean hasHadStatus(final Change account) throws SQLException {
+        return audited(account, account.fields("status"), 1).stream().anyMatch(own -> isSince(own, account));
+    }
+
+    /** Whether this ledger has an adjustment or move a number of times, at that time or later. */
+    public boolean hasBalanceChange(final Change change, final int times) throws SQLException {
+        final List<Change> own = audited(change, change.subject(), times);
+        return own.size() == times && own.stream().allMatch(each -> isSince(each, change));
+    }
+
+    /** Returns how many of the changes equal an adjustment or move, from that one on. */
+    public static int repetitions(final Change change, final List<Change> changes) {
+        return (int) changes.stream()
+                .filter(other -> other.is(change.event()) && other.account() == change.account())
+                .filter(other -> isSince(other, change) && other.subject().equals(change.subject()))
+                .count();
+    }
+
+    public boolean hasDeposit(final Change deposit) throws SQLException {
+        return Sql.is(
+                connection,
+                "SELECT EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex'))",
+                deposit.text("id"));
+    }
+
+    public boolean hasAccount(final long account) throws SQLException {
+        return Sql.is(connection, "SELECT EXISTS (SELECT FROM accounts WHERE account_id = ?)", account);
+    }
+
+    /** Returns a withdrawal's state in this ledger; empty if it has no such withdrawal. */
+    public Optional<WithdrawalState> stateOf(final Change withdrawal) throws SQLException {
+        return Optional.ofNullable(Sql.find(
+                connection,
+                WITHDRAWAL_STATE,
+                row -> WithdrawalState.get(row.getShort(1)),
+                withdrawal.number("id"),
+                withdrawal.account(),
+                withdrawal.number("amount")));
+    }
+
+    /** Whether a lost withdrawal has been debited from its account. */
+    public boolean isDebited(final Change withdrawal) throws SQLException {
+        return Sql.is(connection, IS_DEBITED, withdrawal.account(), debitReason(withdrawal, ""));
+    }
+
+    /** Returns the reason for the debit of a lost withdrawal, by which {@link #isDebited} recognises it. */
+    public static String debitReason(final Change withdrawal, final String payment) {
+        return PAID.formatted(withdrawal.text("id")) + payment;
+    }
+
+    private List<Change> audited(final Change change, final ObjectNode fields, final int limit) throws SQLException {
+        final String account = change.account() == 0 ? "account_id IS NULL" : "account_id = " + change.account();
+        return Sql.list(
+                connection,
+                AUDITED + account + " ORDER BY sequence DESC LIMIT ?",
+                Change::read,
+                change.event(),
+                fields.toString(),
+                limit);
+    }
+
+    private static boolean isSince(final Change change, final Change other) {
+        return !change.time().isBefore(other.time());
+    }
+}
