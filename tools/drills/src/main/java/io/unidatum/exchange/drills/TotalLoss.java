@@ -118,6 +118,7 @@ final class TotalLoss {
         console.line("everything runs again, PostgreSQL from its backup");
         awaitStop();
         console.plain(exchange.run(0, "settlement", "adopt"));
+        console.plain(exchange.run(0, "admin", "resume", "all"));
     }
 
     /** Verifies the writes acknowledged before the loss, and adds the results to the session. */

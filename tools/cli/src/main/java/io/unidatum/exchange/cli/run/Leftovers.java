@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.ProcessNames;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  */
 final class Leftovers {
     private static final long POLL_MS = 50;
+    private static final long KILL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final PidFile pids;
     private final Consumer<String> console;
@@ -56,7 +58,9 @@ final class Leftovers {
             if (chosen.test(name) && !awaitEnd(identity, deadlineNs)) {
                 console.accept(name + " does not stop and is killed");
                 identity.handle().ifPresent(ProcessHandle::destroyForcibly);
-                awaitEnd(identity, System.nanoTime() + TimeUnit.SECONDS.toNanos(5));
+                if (!awaitEnd(identity, System.nanoTime() + KILL_TIMEOUT_NS)) {
+                    throw new UserError(name + " still runs, with pid " + identity.pid() + ": end it as its user");
+                }
             }
         });
     }

@@ -353,6 +353,14 @@ final class LocalExchange {
         return specs;
     }
 
+    /** Returns an operator's command with the settings of this exchange. */
+    ProcessBuilder command(final String... words) {
+        final ProcessBuilder command = new ProcessBuilder(launcher().toString());
+        command.command().addAll(List.of(words));
+        command.environment().putAll(environment);
+        return command;
+    }
+
     ProcessSpec gate() {
         final String status = host + ":" + options.gate.get().statusPort;
         // A degraded gate counts as ready, because the DeCoin node may be unavailable.

@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code exchange run}: runs the whole exchange on the local machine. */
 @Command(
@@ -45,6 +47,12 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
     @Mixin
     private RunOptions options;
 
+    @Option(
+            names = "--restore",
+            paramLabel = "BACKUP",
+            description = "First replace the nodes and PostgreSQL by a backup with a dump: its folder, or 'latest'")
+    private String backup;
+
     private final SettingSource source;
 
     /** Whether {@link #call} has ended, which only a failure causes. */
@@ -65,6 +73,9 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
             SyntaxMigration.markAsNew(folder.root());
         }
         final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));
+        if (backup == null) {
+            RunRestore.requireFinished(folder);
+        }
         final ExplicitSettings given = ExplicitSettings.of(spec.commandLine().getParseResult(), source);
         final Path aeronFolder = SharedMemory.folder(
                 FreeSpace.of(options.network.aeronFolder(options.data)),
@@ -94,7 +105,9 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         Runtime.getRuntime().addShutdownHook(hook);
         final LogWatch logs = LogWatch.begin(folder.logs(), options.run.logBytes());
         try {
-            new StartSequence(options, exchange, folder, supervisor, console).run(secrets, traders);
+            final Optional<RunRestore> restore =
+                    Optional.ofNullable(backup).map(name -> new RunRestore(name, options, exchange, folder, console));
+            new StartSequence(options, exchange, folder, supervisor, console).run(secrets, traders, restore);
             // Block indefinitely; on a signal, the shutdown hook stops the processes.
             new CountDownLatch(1).await();
         } catch (final RuntimeException ex) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,20 +69,28 @@ final class StartSequence {
     /**
      * Starts everything.
      *
+     * @param restore replaces the data before the nodes start, and repairs it before customers can connect.
      * @throws UserError if something does not start.
      */
-    void run(final RunSecrets secrets, final SimulatedTraders traders) throws InterruptedException {
+    void run(final RunSecrets secrets, final SimulatedTraders traders, final Optional<RunRestore> restore)
+            throws InterruptedException {
         console.line("Starting the exchange in " + folder.root());
         final ExecutorService executor = Executors.newCachedThreadPool(Daemons.named("start"));
         final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("progress"));
         timer.scheduleWithFixedDelay(progress::remind, 1, 1, TimeUnit.SECONDS);
         try {
+            if (restore.isPresent()) {
+                servers(executor);
+                restoreStep(restore.get()::replaceData);
+            }
             final List<Future<?>> tasks = new ArrayList<>();
             for (final MemberEndpoints member : exchange.members()) {
                 supervisor.start(exchange.node(member));
                 tasks.add(executor.submit(() -> awaitReady("node-" + member.memberId())));
             }
-            tasks.add(executor.submit(() -> servers(executor)));
+            if (restore.isEmpty()) {
+                tasks.add(executor.submit(() -> servers(executor)));
+            }
             if (exchange.ownDevnet()) {
                 supervisor.start(exchange.devnet());
                 tasks.add(executor.submit(() -> awaitReady(ProcessNames.DEVNET)));
@@ -94,7 +104,11 @@ final class StartSequence {
                 tasks.add(executor.submit(() -> awaitReady(ProcessNames.GATE)));
             }
             final List<ProcessSpec> copies = exchange.copies();
-            copies.forEach(supervisor::start);
+            if (restore.isPresent()) {
+                startRestored(copies, restore.get());
+            } else {
+                copies.forEach(supervisor::start);
+            }
             if (!options.firstSite.isSet()) {
                 tasks.add(executor.submit(() -> bootstrap(secrets)));
             }
@@ -119,6 +133,28 @@ final class StartSequence {
             executor.shutdownNow();
         }
         new Welcome(options, exchange, folder).print(console, progress.elapsedSeconds());
+    }
+
+    private void startRestored(final List<ProcessSpec> copies, final RunRestore restore) throws InterruptedException {
+        awaitLeader();
+        restoreStep(restore::haltMarkets);
+        final Map<Boolean, List<ProcessSpec>> byNeed = copies.stream()
+                .collect(Collectors.partitioningBy(copy -> copy.name().startsWith(ProcessNames.LEDGER)
+                        || copy.name().equals(ProcessNames.VAULT)));
+        byNeed.get(true).forEach(supervisor::start);
+        supervisor.awaitReady(ProcessNames.LEDGER, deadline::hasPassed);
+        restoreStep(restore::repair);
+        byNeed.get(false).forEach(supervisor::start);
+    }
+
+    private void restoreStep(final RestoreStep step) throws InterruptedException {
+        step.run();
+        deadline.onProgress();
+    }
+
+    @FunctionalInterface
+    private interface RestoreStep {
+        void run() throws InterruptedException;
     }
 
     private static int processCount(final LocalExchange exchange) {

@@ -210,12 +210,14 @@ public final class RunningExchange implements AutoCloseable {
         return new Trader(http, host(), ports.rest(copy), account);
     }
 
-    /** Starts the exchange and waits until the launcher reports that it is ready. */
-    public void start() {
+    /** Starts the exchange, with any further options of {@code run}, and waits until the launcher reports it ready. */
+    public void start(final String... options) {
         final Path console = console();
         Unchecked.run(() -> {
             Files.createDirectories(dataFolder);
-            launcher = command("run").redirectOutput(console.toFile()).start();
+            final ProcessBuilder run = command("run");
+            run.command().addAll(List.of(options));
+            launcher = run.redirectOutput(console.toFile()).start();
             // Stop the exchange if the drill is terminated early.
             Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy));
         });
