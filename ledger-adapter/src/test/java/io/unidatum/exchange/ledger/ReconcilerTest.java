@@ -302,6 +302,14 @@ class ReconcilerTest {
                   (5, 2, 1001, 2, -1000, 1), (5, 3, 1002, 2, 1000, 1)) v (s, e, account, asset, amount, kind);
                 INSERT INTO balances VALUES (1001, 1, 600, 10, 5), (1001, 2, 4000, 0, 5), (1002, 1, 390, 0, 5),
                   (1002, 2, 5500, 500, 5);
+                INSERT INTO instruments (instrument_id, symbol, base_asset, quote_asset, tick_size, lot_size,
+                  max_order_quantity, protection_band, status, sequence, created_at, updated_at)
+                VALUES (1, 'DEC/USD', 1, 2, 1, 1, 99, 1, 1, 1, now(), now());
+                INSERT INTO orders (order_id, account_id, instrument_id, price, quantity, filled_quantity,
+                  filled_notional, fee, accepted_sequence, last_sequence, created_at, updated_at, actor, maker_rate,
+                  taker_rate, flags, side, order_type, time_in_force, self_trade_prevention, status, request_id)
+                SELECT n, 1000 + n, 1, 1, 10, 0, 0, 0, 4, 4, now(), now(), 0, 0, 0, 0, 3 - n, 1, 1, 1, 1,
+                  gen_random_uuid() FROM generate_series(1, 2) n;
                 INSERT INTO settlement_control (chain, custody_wallets, clearing_wallets, node_height, last_trade_id)
                   VALUES (1, 1, 1, 3, 0);
                 INSERT INTO settlement_wallets (wallet_id, kind, kind_index, key_path, address, next_nonce, confirmed,

@@ -59,6 +59,7 @@ class RestoreOfEverythingTest {
     private static final long BEN = 1004;
     private static final long FRAUDSTER = 1005;
     private static final long DEPOSITOR = 1007;
+    private static final long DEBTOR = 1008;
     private static final long LEAVER = 1200;
 
     /** What the operator has changed after the backup, apart from funds. */
@@ -137,11 +138,7 @@ class RestoreOfEverythingTest {
             admin("deposit " + account + " EUR 1000 --id first-" + account);
             statement.add(1_000L);
         }
-        await().atMost(TIMEOUT).until(() -> exchange.trader(BEN)
-                .get("/api/v1/account/balance")
-                .body()
-                .toString()
-                .contains("EUR"));
+        await().atMost(TIMEOUT).until(() -> hasEuros(BEN));
         paid = withdraw(ANN, "EUR", "100", "TESTACCOUNT1");
         failed = withdraw(ANN, "EUR", "200", "TESTACCOUNT2");
         unpaid = withdraw(ANN, "EUR", "300", "TESTACCOUNT3");
@@ -163,14 +160,17 @@ class RestoreOfEverythingTest {
         custodian("POST", "deposits", "{\"id\":\"SEPA 7\",\"account\":\"1003\",\"asset\":\"EUR\",\"amount\":\"70\"}");
         admin("adjust --reason recalled -- " + BEN + " EUR -3");
         admin("adjust --reason recalled -- " + BEN + " EUR -3");
-        statement.addAll(List.of(-101L, -400L, 50L, 70L, -3L, -3L));
+        admin("deposit " + DEBTOR + " EUR 500 --id wire-3");
+        await().atMost(TIMEOUT).until(() -> hasEuros(DEBTOR));
+        admin("end-withdrawal " + withdraw(DEBTOR, "EUR", "450", "TESTACCOUNT5") + " --completed wire-4");
+        statement.addAll(List.of(-101L, -400L, 50L, 70L, -3L, -3L, 500L, -450L));
 
         exchange.decoin().pay(FundsRequests.address(exchange, DEPOSITOR, "DEC"), 5 * ONE);
         ethereum().pay(FundsRequests.address(exchange, DEPOSITOR, "ETH"), ETHER);
         awaitRows("FROM settlement_transfers WHERE kind = 'sweep' AND state = 'confirmed'");
         withdraw(BEN, "DEC", "25", DEC_PAYEE);
         withdraw(BEN, "ETH", "0.5", ETH_PAYEE);
-        awaitRows("FROM withdrawals HAVING count(*) FILTER (WHERE state = 2) = 4");
+        awaitRows("FROM withdrawals HAVING count(*) FILTER (WHERE state = 2) = 5");
         awaitRows("FROM network_deposits n JOIN deposits USING (deposit_id)");
         balances = depositorsBalances();
     }
@@ -192,7 +192,9 @@ class RestoreOfEverythingTest {
         assertThat(exchange.consoleText())
                 .contains("Withdrawal " + paid + " of 100 EUR of account 1003 is completed again")
                 .contains("Settlement has resumed", "not fully repaired")
-                .doesNotContain("cannot be read", "Not done");
+                .containsOnlyOnce("Not done")
+                .contains("Not done: Withdrawal 5 of 450 EUR")
+                .doesNotContain("cannot be read");
     }
 
     /** This restore also loses the repairs of the first one, whose debits must not be listed as adjustments. */
@@ -209,7 +211,10 @@ class RestoreOfEverythingTest {
         awaitRows("FROM pg_stat_activity WHERE application_name = 'exchange-adopt'");
         exchange.processes().release("ledger");
 
-        assertThat(adopt.get()).contains("Settlement has resumed").doesNotContain("Not done", "--reason=withdrawal");
+        assertThat(adopt.get())
+                .contains("Settlement has resumed")
+                .containsOnlyOnce("Not done")
+                .containsOnlyOnce("--reason=withdrawal");
         start.get();
     }
 
@@ -221,6 +226,7 @@ class RestoreOfEverythingTest {
         assertThat(resetter.isLoggedIn()).isFalse();
         assertThat(List.of(OLD_PASSWORD, NEW_PASSWORD)).noneMatch(resetter::acceptsPassword);
         assertThat(admin("show accounts " + FRAUDSTER)).contains("BLOCKED");
+        assertThat(admin("show accounts " + DEBTOR)).contains("BLOCKED");
         assertThat(admin("show accounts " + LEAVER)).contains("CLOSED");
         assertThat(admin("show principals")).containsPattern(dismissedOperator + " +OPERATOR +disabled");
 
@@ -264,7 +270,7 @@ class RestoreOfEverythingTest {
         assertThat(ledger.pairs("SELECT name, count(*) FROM admin_audit JOIN assets"
                         + " ON asset_id = (details ->> 'assetId')::int"
                         + " WHERE details ->> 'reason' LIKE 'withdrawal %' GROUP BY name"))
-                .isEqualTo(Map.of("DEC", "1", "ETH", "1", "EUR", "1"));
+                .isEqualTo(Map.of("DEC", "1", "ETH", "1", "EUR", "2"));
         awaitRows("FROM withdrawals WHERE state = 2 AND withdrawal_id = " + later);
         awaitRows("FROM settlement_transfers HAVING bool_and(state = 'confirmed')");
         assertThat(exchange.run(0, "reconcile")).contains("CLEAN");
@@ -272,6 +278,14 @@ class RestoreOfEverythingTest {
 
     private Map<String, String> depositorsBalances() throws SQLException {
         return ledger.pairs("SELECT asset_id, available FROM balances WHERE account_id = " + DEPOSITOR);
+    }
+
+    private boolean hasEuros(final long account) {
+        return exchange.trader(account)
+                .get("/api/v1/account/balance")
+                .body()
+                .toString()
+                .contains("EUR");
     }
 
     private String admin(final String command) {

@@ -37,18 +37,17 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
         }
         for (final Change change : changes) {
             final long account = change.account();
-            if (account == 0 || created.contains(account) || ledger.hasAccount(account) || change.is(Change.DEPOSIT)) {
+            if (account == 0 || created.contains(account) || ledger.hasAccount(account)) {
                 command(change).ifPresent(command -> repairs.add(new Repair(describe(change), command)));
             }
         }
         return repairs;
     }
 
-    /** A customer's lost sign-up matters only if money has arrived. A sub-account's number cannot be chosen. */
+    /** A customer's lost sign-up matters only if money has arrived. */
     private static boolean needsAccount(final Change change) {
         return change.is(Change.DEPOSIT)
-                ? change.account() < ReservedAccounts.FIRST_SUB_ACCOUNT
-                : change.is(Change.ACCOUNT) && change.account() < ReservedAccounts.FIRST_PERSON && isActive(change);
+                || change.is(Change.ACCOUNT) && change.account() < ReservedAccounts.FIRST_PERSON && isActive(change);
     }
 
     private Optional<String> command(final Change change) throws SQLException {
@@ -84,6 +83,9 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
             case Change.ACCOUNT -> isActive(change) && hasOtherTerms(change);
             case Change.API_KEY -> change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
             case Change.PRINCIPAL -> change.flag("enabled") && grantsMore(change);
+            // Opening a market would override the restore's halt, and a timed status would lose its end.
+            case "InstrumentStatusChanged" ->
+                !change.text("status").equals("OPEN") && change.text("until").isEmpty() && !ledger.isSuperseded(change);
             default -> !ledger.isSuperseded(change);
         };
     }

@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.Hash256;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * Books the lost endings of withdrawals. Those that a chain has paid are booked by {@link AdoptionRun} and the ledger
  * adapter, which know the payment itself, and are only verified here.
  */
-record LostWithdrawals(RestoredLedger ledger, RepairSender sender) {
+record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations revocations) {
     private static final int DIGITS_IN_REASON = 16;
 
     /** Ends or debits the withdrawals that a bank or custodian has paid, and ends those that had failed. */
@@ -75,11 +76,29 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender) {
                 Hash256.put(command.transactionId(), HexFormat.of().parseHex(withdrawal.text("transaction")));
             });
         } else {
-            final String reason = reason(withdrawal);
-            sender.send(
-                    describe(withdrawal) + " is debited, because it was paid",
-                    debit(withdrawal, reason),
-                    AdminRequests.adjust(account, (int) withdrawal.number("assetId"), -cost(withdrawal), reason));
+            debitOrBlock(withdrawal);
+        }
+    }
+
+    /**
+     * The funds may be held by an order that is open again, or may have come from a lost trade, transfer or deposit.
+     * No reconciliation would notice that the bank lacks them, so their owner must not withdraw them again.
+     */
+    private void debitOrBlock(final Change withdrawal) throws SQLException {
+        final long account = withdrawal.account();
+        final String reason = reason(withdrawal);
+        final String effect = describe(withdrawal) + " is debited, because it was paid";
+        final AdminRequest adjustment =
+                AdminRequests.adjust(account, (int) withdrawal.number("assetId"), -cost(withdrawal), reason);
+        if (sender.attempt(effect, adjustment).isEmpty()) {
+            return;
+        }
+        final AdminRequest cancel = commands ->
+                commands.account(account).firmMassCancel().instrumentId(0).side(Side.NULL_VAL);
+        if (!sender.send(
+                        effect + ", and the firm's orders are cancelled", debit(withdrawal, reason), cancel, adjustment)
+                && ledger.hasAccount(account)) {
+            revocations.block(account);
         }
     }
 

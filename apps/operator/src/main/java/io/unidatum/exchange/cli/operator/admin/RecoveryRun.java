@@ -90,7 +90,7 @@ final class RecoveryRun {
             final List<Change> changes = ledger.changesOf(replaced);
             final RepairSender sender = new RepairSender(client, dryRun, out);
             final Revocations revocations = new Revocations(ledger, sender, ownKey);
-            final LostWithdrawals withdrawals = new LostWithdrawals(ledger, sender);
+            final LostWithdrawals withdrawals = new LostWithdrawals(ledger, sender, revocations);
             final Set<Repair> ofLogins = new LinkedHashSet<>();
 
             revocations.revoke(changes);
@@ -116,6 +116,9 @@ final class RecoveryRun {
             final List<Repair> left = new ArrayList<>(new LostGrants(ledger, changes).list());
             left.addAll(sender.left());
             left.addAll(ofLogins);
+            if (replaced.isEmpty()) {
+                left.addAll(leftWithoutTheOldDatabase(ledger));
+            }
             final boolean isRepaired = isAdopted && left.isEmpty();
             if (!dryRun) {
                 updateHold(ledger, replaced, isRepaired);
@@ -153,6 +156,19 @@ final class RecoveryRun {
             out.println(Echo.warning("the lost changes of log-ins cannot be read, so old passwords may work again"));
         }
         return open;
+    }
+
+    /** A hold must not end merely because this run cannot see the changes that are unrepaired. */
+    private static List<Repair> leftWithoutTheOldDatabase(final RestoredLedger ledger) throws SQLException {
+        if (PaymentHolds.current(ledger.connection()).orElse(null) != PaymentHolds.Cause.UNREPAIRED) {
+            return List.of();
+        }
+        final List<Repair> left = new ArrayList<>(ledger.doubtfulWithdrawals());
+        if (ledger.hasComparedSinceTheLastHold()) {
+            left.add(new Repair("An earlier run has left changes of a database that this one cannot read."
+                    + " After a takeover, promote again. 'exchange admin resume all' accepts their loss"));
+        }
+        return left;
     }
 
     private void alignCustomerKeys(final RestoredLedger ledger, final Revocations revocations, final boolean dryRun)
@@ -196,7 +212,7 @@ final class RecoveryRun {
             throws SQLException {
         final Connection connection = ledger.connection();
         final PaymentHolds.Cause cause = PaymentHolds.current(connection).orElse(null);
-        if (isRepaired && cause == PaymentHolds.Cause.UNREPAIRED) {
+        if (isRepaired && (cause == PaymentHolds.Cause.UNREPAIRED || cause == null && !replaced.isEmpty())) {
             PaymentHolds.end(connection, journalEnd(), null);
         } else if (!isRepaired && cause == null && !replaced.isEmpty()) {
             PaymentHolds.holdUntilRepaired(connection, journalEnd());
@@ -209,7 +225,8 @@ final class RecoveryRun {
     private void print(final List<Repair> repairs) {
         if (!repairs.isEmpty()) {
             out.println();
-            out.println("# These changes are lost. Run the commands of those that were right, and adopt again.");
+            out.println("# These changes are lost. Run the commands of those that were right, and "
+                    + (isTakeOver ? "promote" : "adopt") + " again.");
             repairs.forEach(repair -> repair.print(out));
         }
         out.flush();

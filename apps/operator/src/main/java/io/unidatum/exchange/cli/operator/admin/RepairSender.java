@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Sends the commands of a recovery, reports their effects, and collects what is left for the operator. */
@@ -28,6 +29,13 @@ final class RepairSender {
      * @return false after a reject.
      */
     boolean send(final String effect, final String byHand, final AdminRequest... requests) {
+        final Optional<String> reject = attempt(effect, requests);
+        reject.ifPresent(reason -> leave(new Repair("Not done: " + effect + ". It was " + reason, byHand)));
+        return reject.isEmpty();
+    }
+
+    /** Works like {@link #send}, but returns a reject instead of leaving anything to the operator. */
+    Optional<String> attempt(final String effect, final AdminRequest... requests) {
         try {
             for (final AdminRequest request : dryRun ? List.<AdminRequest>of() : List.of(requests)) {
                 AdminAction.apply(client, request);
@@ -36,11 +44,10 @@ final class RepairSender {
             if (Stream.of(RejectReason.values()).noneMatch(reason -> Rejects.isCauseOf(reason, ex))) {
                 throw ex;
             }
-            leave(new Repair("Not done: " + effect + ". It was " + ex.getMessage(), byHand));
-            return false;
+            return Optional.of(ex.getMessage());
         }
         report(effect);
-        return true;
+        return Optional.empty();
     }
 
     void report(final String effect) {

@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -215,6 +216,11 @@ final class DeploymentSecrets {
                             SecretFile.read(root.resolve(file), password.file()).orElse(""))) {
                 problems.add(file + " holds a default or a weak password: choose another one");
             }
+            password.folders().stream()
+                    .skip(1)
+                    .map(folder -> Path.of(folder, password.file()))
+                    .filter(copy -> Files.exists(root.resolve(copy)))
+                    .forEach(copy -> requireFile(copy, problems));
         }
         return problems;
     }
@@ -241,11 +247,20 @@ final class DeploymentSecrets {
         final boolean isThere = Files.exists(root.resolve(file));
         if (!isThere) {
             problems.add(file + MISSING);
-        } else if (root.resolve(file).toFile().length() == 0) {
+        } else if (isBlank(root.resolve(file))) {
             problems.add(file + " is empty: bring it back from your offline copy");
             return false;
         }
         return isThere;
+    }
+
+    /** A file that its process's user alone may read counts as blank only if it has no bytes. */
+    private static boolean isBlank(final Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).isBlank();
+        } catch (final IOException ex) {
+            return file.toFile().length() == 0;
+        }
     }
 
     /** Creates a key if it is missing, and writes its public key to the operator's folder for granting its role. */

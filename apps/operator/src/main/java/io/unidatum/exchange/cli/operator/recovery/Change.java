@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param sequence 0 for a change that only PostgreSQL records.
  * @param event the name in {@code admin_audit}, or one of this class's constants.
  * @param account 0 if the change concerns no account.
- * @param details the fields of the audit, with the names {@code asset} and {@code market} beside their ids.
+ * @param details the fields of the audit, with the names {@code asset} and {@code market} beside their ids, and with
+ *     {@code firm} if the account is a sub-account.
  */
 public record Change(long sequence, Instant time, String event, long account, JsonNode details) {
     public static final String DEPOSIT = "Deposit";

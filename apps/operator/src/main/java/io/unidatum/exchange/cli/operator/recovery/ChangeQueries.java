@@ -6,6 +6,11 @@ import java.sql.SQLException;
 
 /** The queries that extract from a whole database what a recovery compares. */
 final class ChangeQueries {
+    /** Selects the assets whose withdrawals the exchange has paid on a chain. */
+    static final String CHAIN_ASSETS = """
+            SELECT asset_id FROM network_payouts JOIN withdrawals USING (withdrawal_id)
+            UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control)""";
+
     /**
      * Selects the columns of {@link Change} for all that has happened after the sequence {@code %1$s}. It leaves out
      * the events whose loss is harmless, those that the exchange repeats by itself, and a status that came with other
@@ -13,9 +18,7 @@ final class ChangeQueries {
      * release lacks them.
      */
     private static final String EVENTS = """
-            WITH chain_assets AS (
-              SELECT asset_id FROM network_payouts JOIN withdrawals USING (withdrawal_id)
-              UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control))
+            WITH chain_assets AS (%2$s)
             SELECT sequence, occurred_at, event, account_id, details FROM admin_audit a
             WHERE sequence > %1$s
               AND event NOT IN ('GenesisApplied', 'StateHashRecorded', 'ConnectionChanged', 'DeadManTimerSet',
@@ -23,8 +26,7 @@ final class ChangeQueries {
               AND (request_id <> '00000000-0000-0000-0000-000000000000'
                 OR event NOT IN ('InstrumentStatusChanged', 'ListingChanged'))
               AND (event <> 'InstrumentStatusChanged' OR NOT EXISTS (SELECT FROM admin_audit b
-                WHERE b.sequence > %1$s AND b.sequence <> a.sequence
-                  AND b.request_id = a.request_id))
+                WHERE b.sequence > %1$s AND b.sequence <> a.sequence AND b.request_id = a.request_id))
             UNION ALL
             SELECT sequence, credited_at, 'Deposit', account_id, jsonb_build_object(
               'id', encode(deposit_id, 'hex'), 'assetId', asset_id, 'amount', amount::text,
@@ -54,6 +56,7 @@ final class ChangeQueries {
     private static final String WITH_NAMES = """
             SELECT sequence, occurred_at, event, account_id, details || jsonb_strip_nulls(jsonb_build_object(
               'asset', (SELECT name FROM assets WHERE asset_id = (details ->> 'assetId')::integer),
+              'firm', (SELECT to_jsonb(a) ->> 'master_account' FROM accounts a WHERE a.account_id = changes.account_id),
               'market', (SELECT symbol FROM instruments WHERE instrument_id = (details ->> 'instrumentId')::bigint)))
               AS details
             FROM (%s) changes""";
@@ -90,7 +93,7 @@ final class ChangeQueries {
     static String changes(final Connection connection, final long after) throws SQLException {
         final String instructions =
                 hasTable(connection, "deposit_instruction_changes") ? "UNION ALL (" + INSTRUCTIONS + ")" : "";
-        return WITH_NAMES.formatted(EVENTS.formatted(after) + instructions);
+        return WITH_NAMES.formatted(EVENTS.formatted(after, CHAIN_ASSETS) + instructions);
     }
 
     static boolean hasTable(final Connection connection, final String name) throws SQLException {

@@ -1,16 +1,18 @@
 package io.unidatum.exchange.cli.operator.recovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /** The database that is in service, with the record of how far each replaced one has been compared with it. */
@@ -41,6 +43,24 @@ public record RestoredLedger(Connection connection) {
     private static final String IS_DEBITED = """
             SELECT EXISTS (SELECT FROM admin_audit WHERE account_id = ? AND event = 'BalanceChanged'
               AND starts_with(details ->> 'reason', ?))""";
+
+    private static final String HAS_SUB_ACCOUNT =
+            "SELECT EXISTS (SELECT FROM accounts WHERE account_id = ? AND master_account = ?)";
+    private static final String HAS_COMPARED = """
+            SELECT EXISTS (SELECT FROM replaced_databases
+              WHERE logins_compared_at > (SELECT coalesce(max(changed_at), '-infinity') FROM payment_holds
+                WHERE cause IS NULL))""";
+
+    /** An asset is known to be paid outside the exchange once one of its withdrawals has been. */
+    private static final String DOUBTFUL = """
+            SELECT withdrawal_id, amount, name FROM withdrawals w JOIN assets USING (asset_id)
+            WHERE state = 1 AND requested_at < (SELECT changed_at FROM payment_hold)
+              AND (beneficiary IS NOT NULL OR asset_id NOT IN (%s)
+                AND EXISTS (SELECT FROM withdrawals paid WHERE paid.asset_id = w.asset_id AND paid.state = 2))
+            ORDER BY withdrawal_id""".formatted(ChangeQueries.CHAIN_ASSETS);
+
+    private static final Comparator<Change> OLDEST_FIRST =
+            Comparator.comparing(Change::time).thenComparing(Change::sequence);
 
     /** Whether a ledger adapter has created the tables that a recovery needs. */
     public boolean isMigrated() throws SQLException {
@@ -73,28 +93,62 @@ public record RestoredLedger(Connection connection) {
      * returned. The debits of earlier recoveries are left out, because their withdrawals are debited again.
      */
     public List<Change> changesOf(final List<ReplacedDatabase> replaced) throws SQLException {
-        final List<Change> all = new ArrayList<>();
+        final Map<List<Object>, Change> latest = new HashMap<>();
         for (final ReplacedDatabase each : replaced) {
-            all.addAll(each.changesAfter(Sql.number(connection, LAST_COMMON, each.sequence(), each.journalTime())));
-        }
-        all.sort(Comparator.comparing(Change::time).thenComparing(Change::sequence));
-        final Map<List<Object>, Change> latest = new LinkedHashMap<>();
-        for (final Change change : all) {
-            if (!change.is(Change.BALANCE)
-                    || !DEBIT.matcher(change.text("reason")).matches()) {
+            final Map<List<Object>, Integer> repetitions = new HashMap<>();
+            for (final Change change : changesOf(each)) {
                 final List<Object> key = key(change);
-                latest.remove(key);
-                latest.put(key, change);
+                // Equal adjustments in one database add up. Those in a later one are the repairs of the earlier ones.
+                final int number = change.is(Change.BALANCE) ? repetitions.merge(key, 1, Integer::sum) : 0;
+                latest.merge(List.of(key, number), change, BinaryOperator.maxBy(OLDEST_FIRST));
             }
         }
-        return List.copyOf(latest.values());
+        return latest.values().stream().sorted(OLDEST_FIRST).toList();
+    }
+
+    /**
+     * Returns one database's changes. The number of a lost sub-account may be given to another firm, so its money goes
+     * to its master, and its other changes are left out.
+     */
+    private List<Change> changesOf(final ReplacedDatabase replaced) throws SQLException {
+        final List<Change> changes = new ArrayList<>();
+        final long common = Sql.number(connection, LAST_COMMON, replaced.sequence(), replaced.journalTime());
+        for (final Change change : replaced.changesAfter(common)) {
+            final long firm = change.number("firm");
+            if (change.is(Change.BALANCE)
+                    && DEBIT.matcher(change.text("reason")).matches()) {
+                continue;
+            }
+            if (firm == 0 || Sql.is(connection, HAS_SUB_ACCOUNT, change.account(), firm)) {
+                changes.add(change);
+            } else if (change.is(Change.DEPOSIT) || change.is(Change.BALANCE) || change.is(Change.WITHDRAWAL)) {
+                changes.add(new Change(change.sequence(), change.time(), change.event(), firm, change.details()));
+            }
+        }
+        changes.sort(OLDEST_FIRST);
+        return changes;
+    }
+
+    /** Whether a replaced database was compared during the present hold, or just before it. */
+    public boolean hasComparedSinceTheLastHold() throws SQLException {
+        return Sql.is(connection, HAS_COMPARED);
+    }
+
+    /** Lists the withdrawals that a bank or custodian may have paid before the present hold began. */
+    public List<Repair> doubtfulWithdrawals() throws SQLException {
+        return Sql.list(
+                connection,
+                DOUBTFUL,
+                row -> new Repair(
+                        "Withdrawal " + row.getLong(1) + " of " + Decimal8.format(row.getLong(2)) + " "
+                                + row.getString(3) + " is open. Run this only if your bank or custodian has paid it",
+                        Repair.admin("end-withdrawal", row.getLong(1), "--completed=REFERENCE")));
     }
 
     private static List<Object> key(final Change change) {
         final ObjectNode subject = change.subject();
         if (change.is(Change.BALANCE)) {
-            // Equal adjustments add up.
-            subject.put("sequence", change.sequence());
+            subject.put("reference", change.text("reference"));
         } else if (change.is(Change.WITHDRAWAL)) {
             // A payment stays made, whatever became of its withdrawal after an earlier restore.
             subject.put("isPaid", change.number("state") == WithdrawalState.COMPLETED.value());

@@ -216,6 +216,17 @@ class SecretsCommandTest {
     }
 
     @Test
+    void shouldNameBlankSecretsAndTheirCopies() throws IOException {
+        secrets(Map.of()).make();
+        for (final String file : List.of("gateway/redis.password", "ledger/custody.seed")) {
+            Files.delete(folder.resolve(file));
+            Files.writeString(folder.resolve(file), "\n");
+
+            assertThat(secrets(Map.of()).problems()).anyMatch(problem -> problem.startsWith(file + " is empty"));
+        }
+    }
+
+    @Test
     void shouldNameMissingSecrets() {
         assertThat(secrets(Map.of()).problems()).contains("ledger/custody.seed is missing");
     }
