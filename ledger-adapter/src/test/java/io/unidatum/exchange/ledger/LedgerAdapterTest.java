@@ -95,22 +95,23 @@ class LedgerAdapterTest {
     void shouldLetAMigrationTakeAsLongAsItNeeds() throws Exception {
         database = postgres.createEmptyDatabase();
         postgres.migrate(database, "3");
-        try (Connection report = postgres.connect(database);
-                Statement statement = report.createStatement()) {
-            report.setAutoCommit(false);
-            statement.execute("LOCK TABLE trades");
-            final LedgerContext ctx = LedgerContexts.of(postgres, database);
-            ctx.callTimeoutS = 1;
-            try (LedgerAdapter adapter = launch(ctx)) {
-                await().atMost(DEADLINE).until(() -> !postgres.query(
-                                database,
-                                "SELECT 1 FROM pg_stat_activity WHERE datname = current_database()"
-                                        + " AND wait_event_type = 'Lock' AND query_start < now() - interval '2 s'")
-                        .isEmpty());
-                assertThat(health(adapter).path("postgresProblem").asText()).contains("being migrated: V4");
-                report.rollback();
-                awaitWritten(adapter);
-            }
+        // A lock would not slow the migration down, because it soon gives up waiting for one.
+        postgres.execute(database, """
+                CREATE TABLE brake AS SELECT 1 AS applied;
+                CREATE FUNCTION wait_for_brake() RETURNS event_trigger LANGUAGE plpgsql AS
+                  'BEGIN WHILE EXISTS (SELECT FROM public.brake) LOOP PERFORM pg_sleep(0.05); END LOOP; END';
+                CREATE EVENT TRIGGER slow_migration ON ddl_command_start EXECUTE FUNCTION wait_for_brake()""");
+        final LedgerContext ctx = LedgerContexts.of(postgres, database);
+        ctx.callTimeoutS = 1;
+        try (LedgerAdapter adapter = launch(ctx)) {
+            await().atMost(DEADLINE).until(() -> !postgres.query(
+                            database,
+                            "SELECT 1 FROM pg_stat_activity WHERE datname = current_database()"
+                                    + " AND wait_event = 'PgSleep' AND query_start < now() - interval '2 s'")
+                    .isEmpty());
+            assertThat(health(adapter).path("postgresProblem").asText()).contains("being migrated: V4");
+            postgres.execute(database, "DELETE FROM brake");
+            awaitWritten(adapter);
         }
         assertThat(postgres.query(
                         database, "SELECT execution_time >= 2000 FROM flyway_schema_history WHERE version = '4'"))

@@ -48,9 +48,12 @@ final class Registered {
         return call("GET", "/profile", null).isOk();
     }
 
+    /** Keeps the earlier session, because a later restore loses the one that this log-in begins. */
     boolean acceptsPassword(final String password) {
-        return send(request("POST", "/session", Map.of("email", email, "password", password)))
-                .isOk();
+        final String earlier = cookie;
+        final RestResponse login = send(request("POST", "/session", Map.of("email", email, "password", password)));
+        cookie = earlier;
+        return login.isOk();
     }
 
     ApiKey createKey() {
