@@ -86,7 +86,9 @@ class PairedBackupsTest {
         assertThat(exchange.run(2, "restore", "latest", "--rehearse", vault.getParent()))
                 .contains("is not empty");
         assertThat(vault).hasContent("paid");
-        assertThat(unencryptedFiles()).allMatch(name -> name.matches("manifest\\.json|.*\\.(restore-point|rehearsed)"));
+        // The file .complete holds only the time of the last complete backup.
+        assertThat(unencryptedFiles())
+                .allMatch(name -> name.matches("manifest\\.json|\\.complete|.*\\.(restore-point|rehearsed)"));
     }
 
     @Test
