@@ -126,7 +126,7 @@ public final class NetworkWatch implements Agent {
             final Term now = terms.current().orElse(null);
             if (now == null) {
                 scanner = null;
-                health = NetworkHealth.of(Diagnosis.of(HealthStatus.UP, "another ledger adapter is active"));
+                health = NetworkHealth.of(Diagnosis.of(HealthStatus.UP, "this ledger adapter is not the active one"));
                 return 0;
             }
             if (scanner == null || now != term) {

@@ -134,7 +134,7 @@ public final class SettlementAgent implements Agent {
         if (now == null) {
             term = null;
             announcement = null;
-            health = SettlementHealth.waiting("another ledger adapter is active");
+            health = SettlementHealth.waiting("this ledger adapter is not the active one");
             return 0;
         }
         if (nowMs < retryAtMs && now == term) {

@@ -111,6 +111,23 @@ class MarketDataPublisherTest {
 
     @Test
     @Slow
+    void reportsTheLossOfTheJournal() throws IOException {
+        try (ExchangeTestCluster own = ExchangeTestCluster.launch(1)) {
+            own.bootstrap(1);
+            publisher.close();
+            publisher = launch(own, feedPort);
+            await().atMost(DEADLINE).until(() -> publisher.health().status() == HealthStatus.UP);
+
+            own.stop(0);
+
+            await().atMost(DEADLINE).until(() -> publisher.health().journal() == HealthStatus.DOWN);
+            assertThat(publisher.health().status()).isEqualTo(HealthStatus.DEGRADED);
+            publisher.close();
+        }
+    }
+
+    @Test
+    @Slow
     void sendsUpdatesToSubscribersOfRedis() {
         final List<String> channels = new ArrayList<>();
         final AtomicBoolean seen = new AtomicBoolean();
@@ -227,8 +244,12 @@ class MarketDataPublisherTest {
     }
 
     private MarketDataPublisher launch(final int port) throws IOException {
+        return launch(cluster, port);
+    }
+
+    private MarketDataPublisher launch(final ExchangeTestCluster source, final int port) throws IOException {
         final MarketDataContext ctx = new MarketDataContext();
-        ctx.members = cluster.members();
+        ctx.members = source.members();
         ctx.feedPort = port;
         ctx.statusPort = 0;
         ctx.redis = RedisAddress.of("127.0.0.1", redis.port());

@@ -50,6 +50,7 @@ public final class VaultServer implements AutoCloseable {
                 ? null
                 : new SignedFileReplicator(context.file, vault, context.standby.toString(), context.secret);
         if (copy != null) {
+            ofCopy = Diagnosis.degraded("VAULT_STANDBY has not been reached yet");
             copying.scheduleWithFixedDelay(() -> keep(copy), 0, 1, TimeUnit.SECONDS);
         }
         final StatementSigner statements =

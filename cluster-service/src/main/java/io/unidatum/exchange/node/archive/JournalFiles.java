@@ -60,7 +60,7 @@ public final class JournalFiles {
      * Delivers the frames from the term that has the event after a sequence. The journal of a node that is running, or
      * has crashed, ends before its first frame that is not intact.
      *
-     * @throws IOException after the intact frames, if a stopped journal is damaged.
+     * @throws IOException after the intact frames, if the journal is known to continue beyond them.
      */
     public void read(final long afterSequence, final FrameHandler handler) throws IOException {
         final long limit = recording.isActive() ? Long.MAX_VALUE : recording.stopPosition();
@@ -72,9 +72,41 @@ public final class JournalFiles {
         for (; position < end; position = nextTerm(position)) {
             deliver(position, (int) (Math.min(end, nextTerm(position)) - position), handler);
         }
-        if (!recording.isActive() && end < limit) {
+        if (recording.isActive() ? isDamagedAt(end) : end < limit) {
             throw new IOException(recording.file(archiveDir, end) + " is missing or damaged at position " + end);
         }
+    }
+
+    /** Whether a journal without a recorded end has further frames after a position that is not intact. */
+    private boolean isDamagedAt(final long position) throws IOException {
+        boolean continues = hasLaterHeaderInTerm(position);
+        // The whole file of the position may be missing, so the search reaches into the next file.
+        final long nextFile = recording.segmentBase(position) + recording.segmentLength();
+        for (long term = nextTerm(position); !continues && term <= nextFile; term = nextTerm(term)) {
+            continues = frames.intactUpTo(recording, term, term + 1) > term;
+        }
+        // A running node may have written the frame at the position since the first look.
+        final long termStart = Math.max(recording.startPosition(), nextTerm(position) - JournalLayout.TERM_LENGTH);
+        return continues && frames.intactUpTo(recording, termStart, position + 1) <= position;
+    }
+
+    private boolean hasLaterHeaderInTerm(final long position) throws IOException {
+        final int length = (int) (nextTerm(position) - position);
+        final Path file = recording.file(archiveDir, position);
+        if (file.toFile().length() < position - recording.segmentBase(position) + length) {
+            return false;
+        }
+        load(position, length);
+        final int termId = recording.initialTermId() + (int) (position / JournalLayout.TERM_LENGTH);
+        for (int offset = HEADER; offset < length; offset += FrameDescriptor.FRAME_ALIGNMENT) {
+            header.wrap(buffer, offset, HEADER);
+            if (header.frameLength() > 0
+                    && header.termId() == termId
+                    && header.termOffset() == JournalLayout.TERM_LENGTH - length + offset) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static long nextTerm(final long position) {

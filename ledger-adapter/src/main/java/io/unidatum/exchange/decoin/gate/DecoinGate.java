@@ -13,6 +13,8 @@ import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +32,7 @@ public final class DecoinGate implements AutoCloseable {
     private static final int BACKLOG = 128;
     private static final int THREADS = 64;
     private static final long IDLE_S = 10;
+    private static final long PROBE_INTERVAL_S = 2;
     private static final int MAX_BODY = 16 * 1024;
 
     private final GateContext context;
@@ -38,6 +41,8 @@ public final class DecoinGate implements AutoCloseable {
     private final PostGate gate;
     private final HttpServer server;
     private final ExecutorService executor;
+    private final ScheduledExecutorService probes =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named(COMPONENT + "-probe"));
     private Metrics metrics;
     private StatusServer status;
 
@@ -82,6 +87,7 @@ public final class DecoinGate implements AutoCloseable {
             throw ex;
         }
         gate.server.start();
+        gate.probes.scheduleWithFixedDelay(gate.node::probe, 0, PROBE_INTERVAL_S, TimeUnit.SECONDS);
         LOGGER.info(
                 "event=gate_started port={} node={} token={} ids={}",
                 gate.port(),
@@ -117,6 +123,7 @@ public final class DecoinGate implements AutoCloseable {
     public void close() {
         server.stop(0);
         executor.shutdownNow();
+        probes.shutdownNow();
         CloseHelper.quietCloseAll(status, metrics, records);
     }
 

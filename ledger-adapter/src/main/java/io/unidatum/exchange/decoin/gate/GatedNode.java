@@ -17,16 +17,25 @@ final class GatedNode {
 
     private final String url;
     private final BoundedHttpClient http;
-    private volatile boolean isReachable = true;
+    private volatile boolean isReachable;
 
     GatedNode(final URI url, final long timeoutMs) {
         this.url = url.toString();
         http = new BoundedHttpClient(Duration.ofMillis(timeoutMs), MAX_RESPONSE_BYTES);
     }
 
-    /** Whether the node responded to the last request. */
+    /** Whether the node has passed the last {@link #probe}, and has responded to all requests since. */
     boolean isReachable() {
         return isReachable;
+    }
+
+    /** Checks the node's liveness. A proxy responds even if the node does not, so only 200 counts. */
+    void probe() {
+        try {
+            isReachable = get("/health").status() == 200;
+        } catch (final IOException ex) {
+            isReachable = false;
+        }
     }
 
     /**
@@ -58,7 +67,6 @@ final class GatedNode {
     private GateResponse send(final HttpRequest.Builder request) throws IOException {
         try {
             final HttpResponse<byte[]> response = http.sendForBytes(request.build());
-            isReachable = true;
             return GateResponse.ofNode(
                     response.statusCode(),
                     response.headers().firstValue("Content-Type").orElse(JSON),

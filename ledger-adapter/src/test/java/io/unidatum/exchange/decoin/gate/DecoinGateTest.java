@@ -16,6 +16,7 @@ import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
 import io.unidatum.exchange.driver.FreePorts;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.testing.Rebinding;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.ThreadErrors;
@@ -85,8 +86,33 @@ class DecoinGateTest {
             assertThat(old.transaction(late.id()).join()).isEmpty();
 
             assertThat(post(next, late).kind()).isEqualTo(Kind.ACCEPTED);
-            assertThat(gate.health().toMap()).containsEntry("token", 8L).containsEntry("status", "UP");
+            assertThat(gate.health().token()).isEqualTo(8);
+            await().atMost(DEADLINE).until(() -> gate.health().status() == HealthStatus.UP);
         }
+    }
+
+    @Test
+    @Slow
+    void shouldNoticeWithoutAnyTransferThatOnlyAProxyResponds() throws IOException {
+        await().atMost(DEADLINE).until(() -> gate.health().status() == HealthStatus.UP);
+        node.close();
+        final AtomicLong requests = new AtomicLong();
+        final HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", nodePort), 0);
+        proxy.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(502, -1);
+                requests.incrementAndGet();
+            }
+        });
+        proxy.start();
+        try {
+            await().atMost(DEADLINE).until(() -> requests.get() >= 2);
+            assertThat(gate.health().status()).isEqualTo(HealthStatus.DEGRADED);
+        } finally {
+            proxy.stop(0);
+        }
+        node = launchNode();
+        await().atMost(DEADLINE).until(() -> gate.health().status() == HealthStatus.UP);
     }
 
     @Test

@@ -65,6 +65,7 @@ class HealthTest {
                 return answer.status() == 503 && answer.errorCode().equals("NO_LEADER");
             });
 
+            assertCommandsFail();
             Await.until(
                     "its media driver has lost sight of market data",
                     DRIVER_TIMEOUT,
@@ -75,6 +76,13 @@ class HealthTest {
         }
         await("healthy again").atMost(TIMEOUT).until(this::isHealthy);
         assertThat(order().status()).isEqualTo(201);
+    }
+
+    private void assertCommandsFail() {
+        assertThat(exchange.run(1, "status")).contains("node-0").doesNotContain("is healthy");
+        assertThat(exchange.run(1, "monitor", "--once")).containsPattern("node-0 +DOWN");
+        assertThat(exchange.run(1, "health", "node-0")).contains("does not answer");
+        assertThat(exchange.run(1, "health")).contains("\"accepting_orders\" : false");
     }
 
     private RestResponse order() {

@@ -62,7 +62,7 @@ class RestoreOfEverythingTest {
     private static final long DEBTOR = 1008;
     private static final long LEAVER = 1200;
 
-    /** What the operator has changed after the backup, apart from funds. */
+    /** The operator's changes after the backup, apart from those of funds. */
     private static final List<String> SETTINGS = List.of(
             "create-account 1300 --fee-tier 0",
             "api-key 1300 --id 77 --spend EUR=5/week",
@@ -219,6 +219,10 @@ class RestoreOfEverythingTest {
     }
 
     private void assertRecovered() throws Exception {
+        final long inTheGap = ledger.number("SELECT max(sequence) FROM payment_holds WHERE cause = 'restore'");
+        assertThat(exchange.run(1, "journal", "verify", "--member=0", "--until=" + inTheGap))
+                .contains("nothing is verified at sequence");
+        assertThat(exchange.run(1, "status")).contains("all payments are held");
         assertThat(works(keptKey)).isTrue();
         assertThat(works(revokedKey)).isFalse();
         assertThat(unchanged.isLoggedIn()).isTrue();

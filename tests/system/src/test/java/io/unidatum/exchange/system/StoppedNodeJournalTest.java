@@ -11,6 +11,8 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +43,37 @@ class StoppedNodeJournalTest {
             cluster.stop(0);
 
             assertThat(dump(cluster, until, nodeDir)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldNotMistakeDamageInTheFolderOfAKilledNodeForTheEnd() throws IOException {
+        final Map<String, String> settings = Map.of("DATA_DIR", folder.toString());
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(2);
+            trade(cluster);
+            await().until(() -> dump(cluster).stream().anyMatch(line -> line.contains("\"event\":\"Trade\"")));
+            // The files of a running node are those that a kill would leave.
+            final Path archive = Files.createDirectories(folder.resolve("killed/archive"));
+            try (Stream<Path> files = Files.list(cluster.dataDir(0).resolve("archive"))) {
+                for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                    Files.copy(file, archive.resolve(file.getFileName()));
+                }
+            }
+            final Object[] verify = {"journal", "verify", "--member=0", "--node-dir=" + archive.getParent()};
+            assertThat(BackedUpExchange.run(settings, 0, verify)).contains("sequence 1 to ");
+
+            try (DirectoryStream<Path> recordings = Files.newDirectoryStream(archive, "*.rec")) {
+                for (final Path recording : recordings) {
+                    try (RandomAccessFile file = new RandomAccessFile(recording.toFile(), "rw")) {
+                        file.seek(512);
+                        file.write(new byte[512]);
+                    }
+                }
+            }
+
+            assertThat(BackedUpExchange.run(settings, 1, verify)).contains("is missing or damaged at position");
         }
     }
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,20 @@ class ConsoleApiTest {
         await().untilAsserted(() -> assertThat(ivy.get("overview").toString()).contains("node-0", "Node 2 is away"));
         ivy.post("session/end", "{}");
         assertThat(ivy.send("GET", "overview", null).errorCode()).isEqualTo("LOG_IN");
+    }
+
+    @Test
+    @Slow
+    void shouldReportTheLossOfTheClusterInItsHealth(@TempDir final Path folder) throws IOException {
+        try (ConsoleExchange own = new ConsoleExchange(folder, 1)) {
+            final Supplier<String> status =
+                    () -> Health.of("127.0.0.1:" + own.port()).summary().status();
+            await().atMost(TIMEOUT).until(() -> status.get().equals("UP"));
+
+            own.stopNode();
+
+            await().atMost(TIMEOUT).until(() -> status.get().equals("DEGRADED"));
+        }
     }
 
     @Test

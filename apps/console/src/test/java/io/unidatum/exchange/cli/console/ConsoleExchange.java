@@ -95,6 +95,10 @@ final class ConsoleExchange implements AutoCloseable {
                 new Passwords(64));
     }
 
+    void stopNode() {
+        cluster.stop(0);
+    }
+
     int port() {
         return desk.port();
     }

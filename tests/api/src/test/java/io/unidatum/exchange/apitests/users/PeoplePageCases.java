@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.web.Browser;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
 import java.sql.Connection;
@@ -102,7 +103,7 @@ abstract class PeoplePageCases extends PeopleExchange {
     }
 
     @Test
-    void shouldLogInWithAPasskeyAndNeedItBesideThePassword() {
+    void shouldLogInWithAPasskeyAndNeedItBesideThePassword() throws SQLException {
         signUp("ivy@example.com").receive(ExchangeTestCluster.DEC, 10 * UNIT);
         final Browser browser = browser();
         browser.size(1440, 900).open("http://localhost:" + PORT + "/");
@@ -151,6 +152,14 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.click("#second-factor");
         browser.awaitText(".profile", "Scan this");
         assertThat(browser.findings()).isEmpty();
+
+        browser.run("document.querySelectorAll('dialog').forEach((box) => box.close())");
+        browser.click("account-menu button");
+        browser.click("dialog .buttons button:last-child");
+        lockAsARestoreDoes("ivy@example.com");
+        browser.click("#header-log-in");
+        browser.click("#passkey");
+        browser.awaitText("dialog[open]", "this log-in is locked");
     }
 
     @Test
@@ -167,6 +176,12 @@ abstract class PeoplePageCases extends PeopleExchange {
 
         browser.awaitText(".sums", "321");
         assertThat(browser.run("return refusals.join()")).isEqualTo("REST,stream");
+    }
+
+    private static void lockAsARestoreDoes(final String email) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            Sql.change(connection, "UPDATE people.person SET password_hash = NULL WHERE email = ?", email);
+        }
     }
 
     private static long newestAccount() throws SQLException {

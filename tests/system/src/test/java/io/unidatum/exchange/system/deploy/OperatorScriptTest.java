@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code deploy/exchange operator} while no exchange runs. */
+/** Tests {@code deploy/exchange} while no exchange runs. */
 class OperatorScriptTest {
     private static final Path SCRIPT = Path.of("../../deploy/exchange").toAbsolutePath();
 
@@ -50,12 +50,25 @@ class OperatorScriptTest {
         assertThat(result.output()).contains("no exchange runs");
     }
 
+    @Test
+    void shouldNotReportAStopIfDockerRefusesTheUser() throws Exception {
+        final Result result = script("down", "permission denied while trying to connect to the Docker daemon socket");
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.output()).contains("may still run");
+    }
+
     private Result operator(final String arguments) throws IOException, InterruptedException {
+        return script("operator " + arguments, "Cannot connect to the Docker daemon");
+    }
+
+    private Result script(final String arguments, final String dockersError) throws IOException, InterruptedException {
         // The script must not find the containers of a developer's own exchange.
-        final Path docker = Files.writeString(folder.resolve("docker"), "#!/bin/sh\nexit 1\n");
+        final Path docker =
+                Files.writeString(folder.resolve("docker"), "#!/bin/sh\necho " + dockersError + " >&2\nexit 1\n");
         Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
 
-        final List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), "operator"));
+        final List<String> command = new ArrayList<>(List.of(SCRIPT.toString()));
         command.addAll(List.of(arguments.split(" ")));
         final ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);

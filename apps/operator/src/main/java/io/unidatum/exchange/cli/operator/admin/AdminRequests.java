@@ -7,6 +7,7 @@ import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CreateInstrumentEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
@@ -83,6 +84,14 @@ final class AdminRequests {
                 .assetId(assetId)
                 .amount(amount)
                 .reason(reason);
+    }
+
+    /** Cancels the orders of an account and its sub-accounts. An instrument id of 0 means all markets. */
+    static AdminRequest cancelFirmsOrders(final long account, final int instrumentId, final Side side) {
+        return commands -> commands.account(account)
+                .firmMassCancel()
+                .instrumentId(instrumentId)
+                .side(side);
     }
 
     static AdminRequest raiseIds(final LastIds last) {

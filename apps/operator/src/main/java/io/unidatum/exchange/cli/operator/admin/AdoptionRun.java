@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest;
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.cli.operator.settlement.LastIds;
@@ -19,8 +20,6 @@ import javax.sql.DataSource;
  * text, so an interrupted run can be repeated. Not thread safe.
  */
 final class AdoptionRun {
-    private static final int DIGITS_IN_REASON = 16;
-
     private final OperatorClient client;
     private final DataSource database;
     private final AdoptionRequest order;
@@ -97,8 +96,7 @@ final class AdoptionRun {
     private boolean debitDecoinPayments() throws SQLException {
         boolean isDone = true;
         for (final LostPayment payment : order.lostPayments()) {
-            final String reason = "withdrawal " + payment.withdrawalId() + ", paid by "
-                    + payment.transactionId().substring(0, DIGITS_IN_REASON);
+            final String reason = RestoredLedger.debitReason(payment.withdrawalId(), payment.transactionId());
             final Long account = old.accountOf(payment).orElse(null);
             if (account == null) {
                 out.println("The records do not say whose " + reason

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.ViewLoader;
+import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -9,8 +10,12 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
@@ -74,27 +79,44 @@ final class ClusterActions {
     @Command(
             name = "state-hash",
             description = {
-                "Records a hash of the state in the journal and prints it. It is the same on all nodes.",
+                "Records a hash of the state in the journal, compares it on all nodes that answer, and prints it.",
                 "For a large state, it takes a snapshot and prints the hash of that."
             })
     static final class StateHash extends AdminAction {
         @Override
         void run(final OperatorClient client) {
             final CommandResult result = apply(client, CommandEncoder::recordStateHash);
-            final AtomicReference<Long> hash = new AtomicReference<>();
-            new ViewLoader(cluster.members(), network.ownHost())
-                    .replayRange(
-                            result.firstSequence() - 1,
-                            result.lastSequence(),
-                            new HashHandler(result.lastSequence(), hash));
-            if (hash.get() != null) {
-                out().printf("%016x (sequence %d)%n", hash.get(), result.lastSequence());
+            final Map<Integer, Long> hashes = recordedHashes(result);
+            if (!hashes.isEmpty()) {
+                out().println(NodeStateHashes.compareRecorded(
+                        hashes, result.lastSequence(), cluster.members().size()));
                 return;
             }
             final SnapshotPauses snapshots = SnapshotPauses.before(cluster.members());
             requestSnapshot(client);
-            out().println(SnapshotHashes.compare(
+            out().println(NodeStateHashes.compare(
                     snapshots.completed(), cluster.members().size()));
+        }
+
+        /** Returns the hash in the journal of each node that answers; none if the state is too large for one. */
+        private Map<Integer, Long> recordedHashes(final CommandResult result) {
+            final Map<Integer, Long> hashes = new TreeMap<>();
+            for (final MemberEndpoints member : cluster.members()) {
+                if (Health.ofPatiently(member.status()).node().journal().lastSequence() == null) {
+                    continue;
+                }
+                final AtomicReference<Long> hash = new AtomicReference<>();
+                new ViewLoader(List.of(member), network.ownHost())
+                        .replayRange(
+                                result.firstSequence() - 1,
+                                result.lastSequence(),
+                                new HashHandler(result.lastSequence(), hash));
+                if (hash.get() == null) {
+                    return Map.of();
+                }
+                hashes.put(member.memberId(), hash.get());
+            }
+            return hashes;
         }
     }
 

@@ -21,8 +21,6 @@ import java.util.stream.Collectors;
  * adapter, which know the payment itself, and are only verified here.
  */
 record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations revocations) {
-    private static final int DIGITS_IN_REASON = 16;
-
     /** Ends or debits the withdrawals that a bank or custodian has paid, and ends those that had failed. */
     void book(final List<Change> changes) throws SQLException {
         final List<Change> withdrawals =
@@ -93,8 +91,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
         if (sender.attempt(effect, adjustment).isEmpty()) {
             return;
         }
-        final AdminRequest cancel = commands ->
-                commands.account(account).firmMassCancel().instrumentId(0).side(Side.NULL_VAL);
+        final AdminRequest cancel = AdminRequests.cancelFirmsOrders(account, 0, Side.NULL_VAL);
         if (!sender.send(
                         effect + ", and the firm's orders are cancelled", debit(withdrawal, reason), cancel, adjustment)
                 && ledger.hasAccount(account)) {
@@ -115,7 +112,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
             sender.leave(new Repair(
                     describe(withdrawal) + " to " + withdrawal.text("address") + " was open, and is lost."
                             + " Run this only if your bank or custodian has paid it",
-                    debit(withdrawal, RestoredLedger.debitReason(withdrawal, "hand"))));
+                    debit(withdrawal, RestoredLedger.debitReason(id, "hand"))));
         }
     }
 
@@ -139,8 +136,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
     }
 
     private static String reason(final Change withdrawal) {
-        return RestoredLedger.debitReason(
-                withdrawal, withdrawal.text("transaction").substring(0, DIGITS_IN_REASON));
+        return RestoredLedger.debitReason(withdrawal.number("id"), withdrawal.text("transaction"));
     }
 
     private static String describe(final Change withdrawal) {

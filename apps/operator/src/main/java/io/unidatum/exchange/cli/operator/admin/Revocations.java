@@ -48,10 +48,7 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                 final boolean isClosed = sender.send(
                         "Account " + account + " is closed again",
                         Repair.admin("close-account", account),
-                        commands -> commands.account(account)
-                                .firmMassCancel()
-                                .instrumentId(0)
-                                .side(Side.NULL_VAL),
+                        AdminRequests.cancelFirmsOrders(account, 0, Side.NULL_VAL),
                         commands -> commands.account(account).closeAccount().reason(REASON));
                 if (!isClosed) {
                     block(account);

@@ -142,10 +142,7 @@ final class RiskActions {
             final int instrumentId = market == null ? 0 : market.instrumentId();
             final Side sides = side == null ? Side.NULL_VAL : Side.valueOf(side.name());
             final AdminRequest request = firm && number != 0
-                    ? commands -> commands.account(number)
-                            .firmMassCancel()
-                            .instrumentId(instrumentId)
-                            .side(sides)
+                    ? AdminRequests.cancelFirmsOrders(number, instrumentId, sides)
                     : commands -> commands.account(number)
                             .massCancel()
                             .instrumentId(instrumentId)

@@ -10,6 +10,7 @@ final class BoundedJournalHandler implements JournalHandler {
     private final long until;
     private JournalPoint point = JournalPoint.START;
     private boolean isReached;
+    private boolean hasLastEvent;
 
     BoundedJournalHandler(final JournalHandler next, final long until) {
         this.next = next;
@@ -26,6 +27,7 @@ final class BoundedJournalHandler implements JournalHandler {
             final int blockLength,
             final int version) {
         if (!isReached) {
+            hasLastEvent |= sequence == until;
             next.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
         }
     }
@@ -55,6 +57,11 @@ final class BoundedJournalHandler implements JournalHandler {
 
     boolean isReached() {
         return isReached;
+    }
+
+    /** Whether the event at the limit was forwarded. The limit may lie in the gap that a restore leaves. */
+    boolean hasLastEvent() {
+        return hasLastEvent;
     }
 
     long sequence() {

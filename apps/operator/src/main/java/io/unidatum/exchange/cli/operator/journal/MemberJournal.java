@@ -54,7 +54,7 @@ final class MemberJournal {
             description = "Read the files in this folder of the node, which need not be running")
     private Path nodeDir;
 
-    record Range(int memberId, long firstSequence, JournalPoint end) {}
+    record Range(int memberId, long firstSequence, JournalPoint end, boolean hasUntil) {}
 
     Range read(final JournalHandler handler) {
         return nodeDir == null ? readNode(handler) : readFolder(handler);
@@ -62,9 +62,7 @@ final class MemberJournal {
 
     /** Fails if {@code --until} names an event that was not read, so that the hash of another is not taken for its. */
     void requireUntil(final Range range) {
-        if (until != null
-                && until > 0
-                && (range.firstSequence() == 0 || range.end().sequence() < until)) {
+        if (until != null && until > 0 && !range.hasUntil()) {
             throw new UserError("nothing is verified at sequence " + until + ": the journal of member " + memberId
                     + " does not have it, or --after leaves it out");
         }
@@ -74,7 +72,8 @@ final class MemberJournal {
         final long from = after == null ? 0 : after;
         final BoundedJournalHandler last = new BoundedJournalHandler(handler, until == null ? Long.MAX_VALUE : until);
         final long first = new FolderJournal(nodeDir, from, last).read();
-        return new Range(memberId, first, first == 0 ? JournalPoint.ofSequence(from) : last.point());
+        return new Range(
+                memberId, first, first == 0 ? JournalPoint.ofSequence(from) : last.point(), last.hasLastEvent());
     }
 
     private Range readNode(final JournalHandler handler) {
@@ -90,10 +89,12 @@ final class MemberJournal {
         final long from = after == null ? first(health) : after;
         final long to = until == null ? health.lastSequenceOr(0) : until;
         if (to <= from) {
-            return new Range(memberId, 0, JournalPoint.ofSequence(from));
+            return new Range(memberId, 0, JournalPoint.ofSequence(from), false);
         }
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext())) {
-            return new Range(memberId, from + 1, read(driver, member, from, to, handler));
+            final BoundedJournalHandler last = new BoundedJournalHandler(handler, to);
+            read(driver, member, from, last);
+            return new Range(memberId, from + 1, last.point(), last.hasLastEvent());
         }
     }
 
@@ -102,13 +103,11 @@ final class MemberJournal {
         return health.disk().journalStart() > 0 ? health.disk().floorSequence() : 0;
     }
 
-    private JournalPoint read(
+    private void read(
             final ClientDriver driver,
             final MemberEndpoints member,
             final long from,
-            final long to,
-            final JournalHandler handler) {
-        final BoundedJournalHandler last = new BoundedJournalHandler(handler, to);
+            final BoundedJournalHandler last) {
         final JournalAccess journal =
                 new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
         final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));
@@ -126,7 +125,6 @@ final class MemberJournal {
                             + Math.max(from, reached) + ": " + reader.status().problem());
                 }
             }
-            return last.point();
         } finally {
             reader.close();
         }

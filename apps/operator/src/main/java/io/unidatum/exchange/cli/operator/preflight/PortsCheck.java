@@ -9,7 +9,9 @@ record PortsCheck(Findings findings) {
     /** Checks the ports of one process. {@code status} is the host:port at which it serves {@code /health}. */
     void run(final HostProcess part, final String status, final RequiredPorts ports) {
         final String what = part.command() + "'s ports";
-        if (Health.ofPatiently(status).code() != 0) {
+        final Health.Response health = Health.ofPatiently(status);
+        // Another program on the port may respond too, but not with the fields of the exchange's health.
+        if (!health.summary().component().isEmpty() || health.components().isPresent()) {
             findings.ok(what, "already running");
             return;
         }

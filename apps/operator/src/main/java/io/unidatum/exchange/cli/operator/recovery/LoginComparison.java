@@ -29,7 +29,7 @@ public final class LoginComparison {
     private static final String OWNER = "person_id = (SELECT person_id FROM people.person WHERE account = ?)";
     private static final String RANDOM = "sha256(uuid_send(gen_random_uuid()))";
 
-    /** A factor is spoilt instead of removed, so that access to the mailbox alone still does not open the account. */
+    /** The secret becomes a random one. Without any second factor, access to the mailbox would open the account. */
     private static final String SPOIL_APP =
             "UPDATE people.person SET totp_secret = " + RANDOM + ", totp_pending = NULL WHERE account = ?";
 

@@ -20,6 +20,7 @@ public record RestoredLedger(Connection connection) {
     /** The reason of each debit for a lost withdrawal begins like this, whichever way it was paid. */
     private static final String PAID = "withdrawal %s, paid by ";
 
+    private static final int DIGITS_IN_REASON = 16;
     private static final Pattern DEBIT = Pattern.compile(PAID.formatted("\\d+") + ".*");
     private static final String IS_CLOSED = """
             SELECT EXISTS (SELECT FROM replaced_databases d WHERE logins_compared_at IS NULL AND ended_at > ?
@@ -220,12 +221,16 @@ public record RestoredLedger(Connection connection) {
 
     /** Whether a lost withdrawal has been debited from its account. */
     public boolean isDebited(final Change withdrawal) throws SQLException {
-        return Sql.is(connection, IS_DEBITED, withdrawal.account(), debitReason(withdrawal, ""));
+        return Sql.is(connection, IS_DEBITED, withdrawal.account(), debitReason(withdrawal.number("id"), ""));
     }
 
-    /** Returns the reason for the debit of a lost withdrawal, by which {@link #isDebited} recognises it. */
-    public static String debitReason(final Change withdrawal, final String payment) {
-        return PAID.formatted(withdrawal.text("id")) + payment;
+    /**
+     * Returns the reason for the debit of a lost withdrawal, by which {@link #isDebited} recognises it.
+     *
+     * @param payment the id of the transaction, which is shortened, or another description.
+     */
+    public static String debitReason(final long withdrawalId, final String payment) {
+        return PAID.formatted(withdrawalId) + payment.substring(0, Math.min(payment.length(), DIGITS_IN_REASON));
     }
 
     private List<Change> audited(final Change change, final ObjectNode fields, final int limit) throws SQLException {

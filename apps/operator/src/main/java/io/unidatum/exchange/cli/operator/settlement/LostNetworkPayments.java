@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.settlement;
 
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,13 +13,12 @@ public record LostNetworkPayments(DataSource database) {
             SELECT transaction_id, withdrawal_id, account_id, asset_id, asset, amount
             FROM network_forgotten JOIN assets ON name = asset
             WHERE NOT is_taken_off AND amount > 0 ORDER BY withdrawal_id""";
-    private static final int DIGITS_IN_REASON = 16;
 
     /** A lost payment, with its amount in units of 10<sup>-8</sup>. */
     public record Payment(String transaction, long withdrawal, long account, int assetId, String asset, long amount) {
         /** Returns the reason text of the balance adjustment, which also identifies it in a repeated run. */
         public String reason() {
-            return "withdrawal " + withdrawal + ", paid by " + transaction.substring(0, DIGITS_IN_REASON);
+            return RestoredLedger.debitReason(withdrawal, transaction);
         }
     }
 

@@ -42,20 +42,41 @@ record SettlementVerdict(int code, List<String> lines) {
         lines.add("leaf " + proof.leafIndex() + " of " + proof.leafCount() + " leads to root " + proof.merkleRoot());
         if (proof.transfers() == null || proof.transfers().isEmpty()) {
             lines.add("batch " + proof.batchId() + " netted to nothing: there is no transfer to look for");
+            lines.add("its root is on no chain, so only the ledger adapter vouches for it");
             return new SettlementVerdict("netted".equals(proof.state()) ? PROVEN : REFUTED, lines);
         }
         int code = PROVEN;
         boolean found = false;
         for (final TradeProof.ProvenTransfer transfer : proof.transfers()) {
+            final Health.Response response = node.apply("/transaction/" + transfer.transactionId());
             if ("failed".equals(transfer.state())) {
-                lines.add(transfer.transactionId() + " failed and was replaced by a later batch");
+                code = worse(code, checkFailed(transfer.transactionId(), response, lines));
                 continue;
             }
-            final int one = check(proof, transfer, node.apply("/transaction/" + transfer.transactionId()), lines);
+            final int one = check(proof, transfer, response, lines);
             code = worse(code, one);
             found |= one == PROVEN;
         }
         return new SettlementVerdict(code == PROVEN && !found ? NOT_YET : code, lines);
+    }
+
+    /** A later batch pays the amount of a failed transfer again, so the chain must not have the transfer. */
+    private static int checkFailed(final String id, final Health.Response response, final List<String> lines) {
+        if (response.code() == OK && "confirmed".equals(response.text("status"))) {
+            lines.add("REFUTED: " + id + " is recorded as failed, but is in block " + response.text("block_height"));
+            return REFUTED;
+        }
+        if (response.code() != OK && response.code() != NOT_FOUND) {
+            return unreachable(id, response, lines);
+        }
+        lines.add(id + " failed and was replaced by a later batch");
+        lines.add("this proof does not cover that batch");
+        return PROVEN;
+    }
+
+    private static int unreachable(final String id, final Health.Response response, final List<String> lines) {
+        lines.add("the node does not answer about " + id + " (HTTP " + response.code() + ")");
+        return UNREACHABLE;
     }
 
     private static int check(
@@ -73,8 +94,7 @@ record SettlementVerdict(int code, List<String> lines) {
             return REFUTED;
         }
         if (response.code() != OK) {
-            lines.add("the node does not answer about " + id + " (HTTP " + response.code() + ")");
-            return UNREACHABLE;
+            return unreachable(id, response, lines);
         }
         final JsonNode metadata = response.body().path("metadata");
         if (!proof.merkleRoot().equals(metadata.path("root").asText())

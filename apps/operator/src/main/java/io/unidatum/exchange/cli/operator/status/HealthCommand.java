@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "health",
         description = "Prints the /health of a process on this machine.",
-        footer = {"", "Exit code 0 if it is healthy (HTTP 200), else 1."})
+        footer = {"", "Exit code 0 if it serves (HTTP 200), even if DEGRADED; else 1. 'status' fails for DEGRADED."})
 public final class HealthCommand extends DataCommand implements UsesRunningSettings {
     private static final Pattern COPY = Pattern.compile("(.*[^-0-9])-([0-9])");
 

@@ -150,7 +150,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
                 name,
                 pid,
                 component.status().isEmpty() ? "running" : component.status(),
-                StatusLines.of(component));
+                StatusLines.of(component) + own.map(StatusLines::causes).orElse(""));
         // The first gateway's health is the verdict to which the problems are added.
         return own.filter(response -> !name.equals(ProcessNames.GATEWAY) || component.isStarved())
                 .flatMap(response -> ProcessVerdict.problem(name, response));

@@ -1,9 +1,11 @@
 package io.unidatum.exchange.cli.operator.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.node.standby.StandbyHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.HeapHealth;
 import io.unidatum.exchange.runtime.health.NodeHealth;
@@ -58,7 +60,9 @@ final class StatusLines {
                     line.name(),
                     line.endpoint(),
                     status.isEmpty() ? "DOWN" : status,
-                    response.code() == 0 || line.isNode() ? ofNode(response) : of(response.summary()));
+                    response.code() == 0 || line.isNode()
+                            ? ofNode(response)
+                            : of(response.summary()) + causes(response));
         }
         final List<String> problems = new ArrayList<>();
         lines.forEach(
@@ -115,8 +119,29 @@ final class StatusLines {
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .or(() -> heapProblem(component))
+                .map(StatusLines::oneLine)
                 .orElse("");
         final String role = component.role().toLowerCase(Locale.ROOT);
         return role.isEmpty() || facts.isEmpty() ? role + facts : role + ": " + facts;
+    }
+
+    /** Returns the messages of the parts of a process that are not UP. The process's own message only names them. */
+    static String causes(final Health.Response response) {
+        final StringBuilder causes = new StringBuilder();
+        if (!response.summary().message().isEmpty()) {
+            for (final JsonNode part : response.body()) {
+                final String message = part.path("message").asText("");
+                if (!message.isEmpty()
+                        && !HealthStatus.UP.name().equals(part.path("status").asText())) {
+                    causes.append("; ").append(oneLine(message));
+                }
+            }
+        }
+        return causes.toString();
+    }
+
+    /** PostgreSQL's errors have several lines, which would break the table. */
+    private static String oneLine(final String text) {
+        return text.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

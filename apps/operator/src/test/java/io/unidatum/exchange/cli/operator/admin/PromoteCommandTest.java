@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.fixtures.postgres.PreparedData;
+import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.runtime.site.LeaseGrantor;
 import io.unidatum.exchange.runtime.site.LeaseGrantor.State;
 import io.unidatum.exchange.runtime.site.LeaseHolder;
@@ -19,6 +22,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -239,6 +244,28 @@ class PromoteCommandTest {
         sites.ageLeases(SiteLease.LENGTH.plusSeconds(1));
         assertThat(promote(0, askWitness)).contains("The gateways take orders");
         assertThat(sites.witness.health().grantor().leases()).isEqualTo(State.REVOKED);
+    }
+
+    @Test
+    @Order(13)
+    void shouldHoldPaymentsWhileTheFirstSiteMayHavePaidAnOpenWithdrawal() throws SQLException {
+        try (Connection ledger =
+                sites.replica.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
+            assertThat(PaymentHolds.current(ledger)).isEmpty();
+            Sql.execute(ledger, """
+                    INSERT INTO withdrawals (withdrawal_id, asset_id, requested_at, account_id, amount, fee, address,
+                      beneficiary, requested_sequence, request_id, actor)
+                    VALUES (5, 2, now(), 1001, 100000000, 0, 'TESTACCOUNT', 'Ann', 1, gen_random_uuid(), 0)""");
+
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(promote(1, askWitness)).contains("Nothing is paid until", "end-withdrawal 5");
+                assertThat(PaymentHolds.current(ledger)).contains(PaymentHolds.Cause.UNREPAIRED);
+            }
+
+            Sql.execute(ledger, "UPDATE withdrawals SET state = 2");
+            assertThat(promote(0, askWitness)).doesNotContain("Nothing is paid until");
+            assertThat(PaymentHolds.current(ledger)).isEmpty();
+        }
     }
 
     private static void assertRefuses(final String reason, final String... options) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +55,19 @@ class StateHashCommandTest {
         }
     }
 
+    @Test
+    void shouldSayThatANodeWasNotCompared() throws IOException {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(3)) {
+            cluster.bootstrap(1);
+            cluster.operatorKey().save(folder.resolve("operator.key"));
+            assertThat(stateHash(cluster)).hasLineCount(1);
+
+            cluster.stop((cluster.awaitLeader() + 1) % 3);
+
+            assertThat(stateHash(cluster)).contains("the same on 2 of 3 nodes");
+        }
+    }
+
     private static void fill(final ExchangeTestCluster cluster) {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
             while (ExchangeTestCluster.accept(gateway, bid()).orderId() < LARGE) {
@@ -70,7 +84,7 @@ class StateHashCommandTest {
 
     private String stateHash(final ExchangeTestCluster cluster) {
         final Map<String, String> environment = Map.of(
-                "CLUSTER_HOSTS", "127.0.0.1",
+                "CLUSTER_HOSTS", String.join(",", Collections.nCopies(cluster.size(), "127.0.0.1")),
                 "CLUSTER_BASE_PORT", Integer.toString(cluster.members().get(0).firstPort()),
                 "OPERATOR_KEY_FILE", folder.resolve("operator.key").toString(),
                 "DATA_DIR", folder.toString());

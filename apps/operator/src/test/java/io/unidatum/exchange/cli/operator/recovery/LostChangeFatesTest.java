@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Whoever adds a command or a table must decide what a restore does with its lost changes, and say so. */
+/** Fails for a command or a table whose fate in a restore the manual does not state. */
 class LostChangeFatesTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (applied again|reported|lost) \\|.*\\| (`.*`) \\|$");
     private static final Pattern NAME = Pattern.compile("`([\\w.]+)`");

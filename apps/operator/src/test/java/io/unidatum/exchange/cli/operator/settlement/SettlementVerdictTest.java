@@ -63,6 +63,24 @@ class SettlementVerdictTest {
     }
 
     @Test
+    void shouldRefuteAFailedTransferThatIsOnTheChain() {
+        final TradeProof failed = new TradeProof(
+                "7",
+                "1001",
+                "1002",
+                "failed",
+                "4",
+                ROOT,
+                LEAF,
+                1L,
+                (long) LEAVES.size(),
+                PATH,
+                List.of(new TradeProof.ProvenTransfer("ab", "DECa", "DECb", "5", "failed", null)));
+
+        assertThat(verdict(failed, "confirmed", ROOT)).isEqualTo(SettlementVerdict.REFUTED);
+    }
+
+    @Test
     void shouldReportAnUnreachableNode() {
         assertThat(SettlementVerdict.of(
                                 proof("7", ROOT, LEAF, 1L, PATH),

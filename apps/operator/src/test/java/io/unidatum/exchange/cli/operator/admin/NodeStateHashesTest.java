@@ -8,31 +8,40 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SnapshotHashesTest {
+class NodeStateHashesTest {
+    @Test
+    void shouldRequireEqualRecordedHashesFromAMajority() {
+        assertThatThrownBy(() -> NodeStateHashes.compareRecorded(Map.of(0, 1L, 1, 1L, 2, 2L), 7, 3))
+                .hasMessageContaining("node 2 has 0000000000000002");
+        assertThatThrownBy(() -> NodeStateHashes.compareRecorded(Map.of(0, 1L), 7, 3))
+                .hasMessageContaining("only 1 of 3");
+    }
+
     @Test
     void shouldCompareOnlySnapshotsOfTheSamePosition() {
-        assertThat(SnapshotHashes.compare(List.of(node(0, 96, "aa"), node(1, 192, "bb"), node(2, 96, "aa")), 3))
+        assertThat(NodeStateHashes.compare(List.of(node(0, 96, "aa"), node(1, 192, "bb"), node(2, 96, "aa")), 3))
                 .startsWith("aa (sequence 7)")
                 .endsWith("2 of 3 nodes");
     }
 
     @Test
     void shouldNameTheNodesThatDiffer() {
-        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(node(0, 96, "aa"), node(1, 96, "bb")), 3))
+        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(node(0, 96, "aa"), node(1, 96, "bb")), 3))
                 .hasMessageContaining("node 0 has aa, node 1 has bb");
     }
 
     @Test
     void shouldNotAcceptAMinority() {
-        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(node(0, 96, "aa")), 3))
+        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(node(0, 96, "aa")), 3))
                 .hasMessageContaining("only 1 of 3 nodes");
     }
 
     @Test
     void shouldFailWithoutASnapshot() {
-        assertThatThrownBy(() -> SnapshotHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
+        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
     }
 
     private static NodeHealth node(final int memberId, final long position, final String hash) {
