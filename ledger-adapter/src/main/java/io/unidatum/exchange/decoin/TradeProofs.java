@@ -67,7 +67,8 @@ final class TradeProofs implements JsonEndpoint {
         final long tradeId = id(request.path());
         final DataSource source = dataSource.get();
         if (source == null) {
-            return JsonResponse.error(UNAVAILABLE, "LEDGER_UNAVAILABLE", "PostgreSQL is not available yet: try again");
+            return JsonResponse.error(
+                    UNAVAILABLE, "LEDGER_UNAVAILABLE", "this adapter stands by, or waits for PostgreSQL: try again");
         }
         final Database database = new Database(source);
         final JsonResponse stored = database.transact(connection -> respond(connection, tradeId));

@@ -79,6 +79,11 @@ public final class JournalFiles {
 
     /** Whether a journal without a recorded end has further frames after a position that is not intact. */
     private boolean isDamagedAt(final long position) throws IOException {
+        // The archive gives a file its whole length before it writes to it.
+        final boolean isFileInUse = position > recording.segmentBase(position) || position == recording.startPosition();
+        if (isFileInUse && recording.file(archiveDir, position).toFile().length() < recording.segmentLength()) {
+            return true;
+        }
         boolean continues = hasLaterHeaderInTerm(position);
         // The whole file of the position may be missing, so the search reaches into the next file.
         final long nextFile = recording.segmentBase(position) + recording.segmentLength();

@@ -74,6 +74,13 @@ class StoppedNodeJournalTest {
             }
 
             assertThat(BackedUpExchange.run(settings, 1, verify)).contains("is missing or damaged at position");
+
+            try (DirectoryStream<Path> recordings = Files.newDirectoryStream(archive, "*.rec")) {
+                for (final Path recording : recordings) {
+                    Files.write(recording, new byte[0]);
+                }
+            }
+            assertThat(BackedUpExchange.run(settings, 1, verify)).contains("is missing or damaged at position 0");
         }
     }
 

@@ -76,6 +76,17 @@ public final class Health {
                     HealthJson.readOrEmpty(body, GatewayHealth.class).components());
         }
 
+        /** Whether the named process of the exchange has responded, and not another program on its port. */
+        public boolean isFrom(final String process) {
+            final String component = text("component");
+            return switch (process) {
+                case ProcessNames.GATEWAY -> body.has("accepting_orders");
+                case ProcessNames.LEDGER -> component.equals("ledger-adapter");
+                case "node" -> component.equals(process) || component.equals("standby");
+                default -> component.equals(process);
+            };
+        }
+
         /** Returns a field of the body as text, or an empty string if it is missing. */
         public String text(final String name) {
             return body.path(name).asText("");

@@ -31,6 +31,7 @@ public final class DownCommand extends DataCommand implements UsesRunningSetting
             out.println("No exchange runs in DATA_DIR=" + folder.root());
             return 0;
         }
+        final Leftovers leftovers = new Leftovers(pids, new RunConsole(out)::line);
         final ProcessIdentity launcher = pids.liveProcesses().get(PidFile.LAUNCHER);
         if (launcher != null) {
             out.println("Stopping the exchange in " + folder.root());
@@ -38,8 +39,7 @@ public final class DownCommand extends DataCommand implements UsesRunningSetting
             launcher.handle().ifPresent(ProcessHandle::destroy);
             awaitEnd(launcher);
         }
-        final RunConsole console = new RunConsole(out);
-        new Leftovers(pids, console::line).end(Duration.ofSeconds(run.stopTimeoutSeconds));
+        leftovers.end(Duration.ofSeconds(run.stopTimeoutSeconds));
         if (launcher == null) {
             RunningSettings.delete(folder);
             pids.delete();

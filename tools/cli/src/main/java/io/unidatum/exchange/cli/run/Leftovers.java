@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Stops the processes left behind by a launcher that has exited. Only processes in the pid file are signalled, never
+ * Stops the processes left behind by a launcher that has exited. Only processes in the pid file and their children are signalled, never
  * unrelated ones that have reused a pid.
  */
 final class Leftovers {
@@ -20,10 +20,18 @@ final class Leftovers {
 
     private final PidFile pids;
     private final Consumer<String> console;
+    private final List<ProcessIdentity> descendants;
 
+    /** Notes the processes' children now, because a killed parent no longer leads to them. */
     Leftovers(final PidFile pids, final Consumer<String> console) {
         this.pids = pids;
         this.console = console;
+        descendants = pids.liveProcesses().entrySet().stream()
+                .filter(process -> !process.getKey().equals(PidFile.LAUNCHER))
+                .flatMap(process -> process.getValue().handle().stream())
+                .flatMap(ProcessHandle::descendants)
+                .flatMap(child -> ProcessIdentity.of(child.pid()).stream())
+                .toList();
     }
 
     /**
@@ -34,13 +42,13 @@ final class Leftovers {
     void end(final Duration timeout) {
         final Map<String, ProcessIdentity> living = pids.liveProcesses();
         living.remove(PidFile.LAUNCHER);
-        if (living.isEmpty()) {
-            return;
+        if (!living.isEmpty()) {
+            console.accept("Stopping what an earlier run left: " + String.join(", ", living.keySet()));
+            final List<String> servers = List.of(ProcessNames.POSTGRES, ProcessNames.REDIS);
+            end(living, name -> !servers.contains(name), timeout);
+            end(living, servers::contains, timeout);
         }
-        console.accept("Stopping what an earlier run left: " + String.join(", ", living.keySet()));
-        final List<String> servers = List.of(ProcessNames.POSTGRES, ProcessNames.REDIS);
-        end(living, name -> !servers.contains(name), timeout);
-        end(living, servers::contains, timeout);
+        descendants.forEach(child -> kill("a child process", child));
     }
 
     private void end(
@@ -57,12 +65,16 @@ final class Leftovers {
         living.forEach((name, identity) -> {
             if (chosen.test(name) && !awaitEnd(identity, deadlineNs)) {
                 console.accept(name + " does not stop and is killed");
-                identity.handle().ifPresent(ProcessHandle::destroyForcibly);
-                if (!awaitEnd(identity, System.nanoTime() + KILL_TIMEOUT_NS)) {
-                    throw new UserError(name + " still runs, with pid " + identity.pid() + ": end it as its user");
-                }
+                kill(name, identity);
             }
         });
+    }
+
+    private static void kill(final String name, final ProcessIdentity identity) {
+        identity.handle().ifPresent(ProcessHandle::destroyForcibly);
+        if (!awaitEnd(identity, System.nanoTime() + KILL_TIMEOUT_NS)) {
+            throw new UserError(name + " still runs, with pid " + identity.pid() + ": end it as its user");
+        }
     }
 
     private static boolean awaitEnd(final ProcessIdentity identity, final long deadlineNs) {

@@ -45,6 +45,20 @@ class LeftoversTest {
                         "Stopping what an earlier run left: gateway, node-0", "node-0 does not stop and is killed");
     }
 
+    @Test
+    void shouldEndTheChildrenOfAProcessThatHadToBeKilled() throws Exception {
+        final Process parent = start("sh", "-c", "trap '' INT; sleep 600 & echo $!; wait");
+        final ProcessIdentity child = ProcessIdentity.of(
+                        Long.parseLong(parent.inputReader().readLine()))
+                .orElseThrow();
+        final PidFile pids = PidFile.begin(folder.resolve("pids"));
+        pids.put("postgres", ProcessIdentity.of(parent.pid()).orElseThrow());
+
+        new Leftovers(pids, line -> {}).end(Duration.ofMillis(100));
+
+        assertThat(child.isAlive()).isFalse();
+    }
+
     private Process sleeper() throws Exception {
         return start("sleep", "600");
     }

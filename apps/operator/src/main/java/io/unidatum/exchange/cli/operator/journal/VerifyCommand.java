@@ -34,6 +34,9 @@ final class VerifyCommand extends BaseCommand implements UsesRunningSettings {
                 range.end().sequence(),
                 range.end().position(),
                 hex(range.end().chainHash()));
+        if (range.firstSequence() == 0) {
+            out.println("No event lies in this range, so nothing was verified.");
+        }
         out.flush();
         return 0;
     }

@@ -9,9 +9,7 @@ record PortsCheck(Findings findings) {
     /** Checks the ports of one process. {@code status} is the host:port at which it serves {@code /health}. */
     void run(final HostProcess part, final String status, final RequiredPorts ports) {
         final String what = part.command() + "'s ports";
-        final Health.Response health = Health.ofPatiently(status);
-        // Another program on the port may respond too, but not with the fields of the exchange's health.
-        if (!health.summary().component().isEmpty() || health.components().isPresent()) {
+        if (Health.ofPatiently(status).isFrom(part.command())) {
             findings.ok(what, "already running");
             return;
         }

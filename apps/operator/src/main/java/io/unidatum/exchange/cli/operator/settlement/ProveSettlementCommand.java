@@ -7,9 +7,12 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
+import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.LedgerSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.decoin.TradeProof;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +41,9 @@ public final class ProveSettlementCommand extends BaseCommand implements UsesRun
     private LedgerSettings ledger;
 
     @Mixin
+    private GatewaySettings gateway;
+
+    @Mixin
     private DecoinSettings decoin;
 
     @Parameters(paramLabel = "TRADE_ID", description = "Id of the trade")
@@ -52,14 +58,28 @@ public final class ProveSettlementCommand extends BaseCommand implements UsesRun
     @Override
     public Integer call() throws JsonProcessingException {
         final String host = network.bindHost.equals("0.0.0.0") ? "127.0.0.1" : network.bindHost;
-        final String url = "http://" + host + ":" + ledger.adapter.statusPort + PATH + tradeId;
-        final Health.Response response = Health.getPatiently(url);
-        if (response.code() == 0 || response.code() == 503) {
-            spec.commandLine().getErr().println("exchange: the ledger adapter does not answer at " + url);
+        // Only the active adapter serves proofs.
+        final List<String> urls = Stream.concat(
+                        Stream.of(host + ":" + ledger.adapter.statusPort), gateway.ledgerStatus.all().stream())
+                .distinct()
+                .map(endpoint -> "http://" + endpoint + PATH + tradeId)
+                .toList();
+        final Health.Response response = urls.stream()
+                .map(Health::getPatiently)
+                .filter(each -> each.code() != 0 && each.code() != 503)
+                .findFirst()
+                .orElse(null);
+        if (response == null) {
+            spec.commandLine()
+                    .getErr()
+                    .println("exchange: the ledger adapter does not answer at " + String.join(" or ", urls));
             return SettlementVerdict.UNREACHABLE;
         }
         if (!response.ok()) {
             throw new UserError(response.body().path("error").path("message").asText("HTTP " + response.code()));
+        }
+        if (!response.text("trade_id").equals(Long.toString(tradeId))) {
+            throw new UserError("the ledger adapter has returned the proof of another trade");
         }
         out().println(response.body().toPrettyString());
         if (!verify) {

@@ -66,7 +66,11 @@ record SettlementVerdict(int code, List<String> lines) {
             lines.add("REFUTED: " + id + " is recorded as failed, but is in block " + response.text("block_height"));
             return REFUTED;
         }
-        if (response.code() != OK && response.code() != NOT_FOUND) {
+        if (response.code() == OK) {
+            lines.add(id + " is recorded as failed, but the node may still mine it");
+            return NOT_YET;
+        }
+        if (response.code() != NOT_FOUND) {
             return unreachable(id, response, lines);
         }
         lines.add(id + " failed and was replaced by a later batch");

@@ -83,6 +83,9 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
         if (response.code() == 0) {
             throw new UserError("http://" + endpoint + "/health does not answer");
         }
+        if (response.ok() && !response.isFrom(part)) {
+            throw new UserError("another program than the " + part + " answers at http://" + endpoint + "/health");
+        }
         out().println(response.body().toPrettyString());
         return response.ok() ? 0 : 1;
     }

@@ -125,7 +125,7 @@ final class StatusLines {
         return role.isEmpty() || facts.isEmpty() ? role + facts : role + ": " + facts;
     }
 
-    /** Returns the messages of the parts of a process that are not UP. The process's own message only names them. */
+    /** Returns the causes that a process reports beside its message, which only names the parts that are not UP. */
     static String causes(final Health.Response response) {
         final StringBuilder causes = new StringBuilder();
         if (!response.summary().message().isEmpty()) {
@@ -137,11 +137,16 @@ final class StatusLines {
                 }
             }
         }
+        for (final String field : List.of("postgresProblem", "journalProblem")) {
+            if (!response.text(field).isEmpty()) {
+                causes.append("; ").append(oneLine(response.text(field)));
+            }
+        }
         return causes.toString();
     }
 
     /** PostgreSQL's errors have several lines, which would break the table. */
-    private static String oneLine(final String text) {
+    static String oneLine(final String text) {
         return text.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

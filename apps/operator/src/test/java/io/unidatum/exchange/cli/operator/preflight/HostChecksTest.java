@@ -55,7 +55,8 @@ class HostChecksTest {
         other.createContext("/", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write("{\"status\":\"UP\"}".getBytes(StandardCharsets.UTF_8));
+                exchange.getResponseBody()
+                        .write("{\"component\":\"desk\",\"status\":\"UP\"}".getBytes(StandardCharsets.UTF_8));
             }
         });
         other.start();
