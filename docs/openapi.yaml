@@ -2309,10 +2309,11 @@ components:
       properties:
         asset: {type: string}
         network: {type: string}
-        address: {type: string}
+        address: {type: string, description: "Empty in the entry that sums a network's addresses beyond its 5,000 largest"}
+        addresses: {type: integer, format: int64, description: "Only in that entry: the number of addresses in the sum"}
         amount: {type: string}
         height: {type: integer, format: int64, description: "Of the block after which the address had the amount"}
-        signature: {type: string, nullable: true, description: "Null if the key is not online"}
+        signature: {type: string, nullable: true, description: "Null if the key is not online, or beyond a network's 200 largest addresses"}
         public_key: {type: string, description: "On DeCoin"}
     BalanceProof:
       type: object

@@ -169,7 +169,7 @@
           WARNING: the only backups are on this machine. Set BACKUP_REPOSITORY: see 'exchange manual backup#the-off-site-copy'.
           {% endif %}
           {% if vault_host %}
-          Also keep /var/lib/exchange/secrets/vault.seed of {{ vault_host }} offline: there is no other copy.
+          Also keep /var/lib/exchange/secrets/vault.seed of {{ vault_host }} offline: only the vaults have it.
           {% endif %}
           {% if not encrypts_backups %}
           WARNING: backups are still unencrypted, with full dumps: see 'exchange manual backup#upgrading'.

@@ -11,6 +11,7 @@ public_name: exchange.example.com
 
 # Bitcoin and EVM chains, as in docs/operators/networks.md. The vault's machine supplies their keys.
 #vault_host: 10.77.0.4
+#vault_standby_host: 10.77.0.5
 #networks:
 #  - {name: ethereum, chain_id: 1, nodes: ["http://10.77.0.12:8545"], assets: [{asset: ETH, asset_id: 4, minimum: "0.001"}]}
 

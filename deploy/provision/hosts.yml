@@ -25,7 +25,10 @@
         - rule: networks must be a list, and have an entry if vault_host is set
           holds: "{{ networks | reject('mapping') | list == [] and (networks != [] or not vault_host) }}"
         - rule: vault_host must be the IPv4 address of a machine that does nothing else
-          holds: "{{ vault_hosts | select('match', ipv4) | difference(machines + webhook_senders) == vault_hosts }}"
+          holds: "{{ not vault_host or vault_host | string is match(ipv4) and vault_host not in machines + webhook_senders }}"
+        - rule: vault_standby_host needs vault_host, and must be the IPv4 address of a further machine that does nothing else
+          holds: "{{ not vault_standby_host or vault_host != '' and vault_standby_host | string is match(ipv4)
+            and vault_standby_host not in machines + webhook_senders + [vault_host] }}"
         - rule: decoin_gate_host must be the IPv4 address of the operator's machine or the DeCoin node's
           holds: "{{ decoin_gate_host | default('') | string is match(ipv4)
             and decoin_gate_host not in machines[:3] + vault_hosts + webhook_senders }}"
@@ -37,7 +40,7 @@
     - name: Name the hosts
       add_host:
         name: "{{ item }}"
-        groups: "{{ 'members' if item in nodes else 'vaults' if item == vault_host
+        groups: "{{ 'members' if item in nodes else 'vaults' if item in vault_hosts
           else 'senders' if item in webhook_senders else 'gates' }}"
         ansible_user: "{{ ssh_user }}"
         ansible_become: "{{ ssh_user != 'root' }}"

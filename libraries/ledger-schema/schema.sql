@@ -1598,6 +1598,8 @@ CREATE TABLE network_flows (
   paid numeric(78,0) NOT NULL DEFAULT 0,
   cost numeric(78,0),
   deposit_address text,
+  outcome text,
+  outcome_seal bytea,
   PRIMARY KEY (network, transaction_id, asset)
 );
 CREATE INDEX network_flows_address ON network_flows USING btree (network, deposit_address, block_height) WHERE deposit_address IS NOT NULL;
@@ -1609,6 +1611,8 @@ COMMENT ON COLUMN network_flows.reserve IS 'What wallets got from outside; below
 COMMENT ON COLUMN network_flows.paid IS 'What left any other address for outside';
 COMMENT ON COLUMN network_flows.cost IS 'The fee; NULL if somebody else paid it, or paid it in another asset';
 COMMENT ON COLUMN network_flows.deposit_address IS 'In rows with a cost: the deposit address that sent the transaction, or got gas by it; none; unknown if no node has the transaction any more; NULL until it is looked up';
+COMMENT ON COLUMN network_flows.outcome IS 'Of the exchange''s own transactions: a line with address, asset and units for each amount that all nodes saw paid';
+COMMENT ON COLUMN network_flows.outcome_seal IS 'Authenticates the outcome and its block, which the nodes may prune';
 
 CREATE TABLE network_forgotten (
   network text NOT NULL,
@@ -1622,6 +1626,13 @@ CREATE TABLE network_forgotten (
   CHECK (amount > 0)
 );
 COMMENT ON TABLE network_forgotten IS 'Withdrawals that were paid, though the books lack them (after a restore) or call them failed';
+
+CREATE TABLE network_opened_addresses (
+  network text NOT NULL,
+  address text NOT NULL,
+  PRIMARY KEY (network, address)
+);
+COMMENT ON TABLE network_opened_addresses IS 'On Bitcoin: the wallet and the cold address, once their coins from before they were watched have been loaded';
 
 CREATE TABLE network_payouts (
   withdrawal_id bigint NOT NULL,
@@ -1705,13 +1716,15 @@ CREATE TABLE network_transactions (
   reason text,
   refusals integer NOT NULL,
   closed_at timestamp with time zone,
+  closed_height bigint,
+  coins text[],
   PRIMARY KEY (network, transaction_id),
   CHECK (outcome = ANY (ARRAY['TAKEN'::text, 'UNDERPRICED'::text, 'CONFLICTING'::text, 'UNFUNDED'::text, 'UNKNOWN'::text, 'REFUSED'::text]))
 );
 CREATE INDEX network_transactions_cancelled ON network_transactions USING btree (network, recipient) WHERE omits;
 CREATE INDEX network_transactions_closed ON network_transactions USING btree (network, closed_at);
 CREATE INDEX network_transactions_payment ON network_transactions USING btree (network, payment);
-COMMENT ON TABLE network_transactions IS 'Signed transactions, until a day after their payment is closed';
+COMMENT ON TABLE network_transactions IS 'Signed transactions, for at least a day after their payment is closed, and while a reorg can reopen it';
 COMMENT ON COLUMN network_transactions.payment IS 'The vault''s number, or below 0 for a sweep. Its versions conflict, so the network takes one at most';
 COMMENT ON COLUMN network_transactions.wallet IS 'The paying wallet; for a sweep, minus the id of the account';
 COMMENT ON COLUMN network_transactions.recipient IS 'With asset and units: NULL if the payment is for withdrawals';
@@ -1719,6 +1732,20 @@ COMMENT ON COLUMN network_transactions.omits IS 'Whether this version leaves out
 COMMENT ON COLUMN network_transactions.gas IS 'On Bitcoin the size in vB, and max_fee is per vB';
 COMMENT ON COLUMN network_transactions.outcome IS 'With reason: what the nodes said to its last broadcast';
 COMMENT ON COLUMN network_transactions.refusals IS 'Broadcasts in a row that every node refused, counted up to 3';
+COMMENT ON COLUMN network_transactions.closed_height IS 'A reorg of this block reopens the payment';
+COMMENT ON COLUMN network_transactions.coins IS 'On Bitcoin, once closed: the coins of all versions of the payment';
+
+CREATE TABLE network_undone_payments (
+  network text NOT NULL,
+  payment bigint NOT NULL,
+  transaction_id text NOT NULL,
+  is_written_off boolean NOT NULL DEFAULT false,
+  undone_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (network, payment)
+);
+COMMENT ON TABLE network_undone_payments IS 'Confirmed payments that a reorg has removed, until they are confirmed again';
+COMMENT ON COLUMN network_undone_payments.transaction_id IS 'The first known version, by which messages name the payment';
+COMMENT ON COLUMN network_undone_payments.is_written_off IS 'Set by an operator once the payment can never be mined';
 
 CREATE TABLE opening_balances (
   account_id bigint NOT NULL,
@@ -2656,6 +2683,19 @@ CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON transfers FOR 
 COMMENT ON TABLE transfers IS 'Funds moved between two accounts of one firm, or between a firm and the exchange''s own accounts; append-only';
 COMMENT ON COLUMN transfers.transfer_id IS 'Journal sequence of the debit; both ledger entries have it as their sequence';
 COMMENT ON COLUMN transfers.amount IS 'Asset units, 10^-8';
+
+CREATE TABLE vault_record (
+  is_only_row boolean NOT NULL DEFAULT true,
+  record_id text NOT NULL,
+  epoch bigint NOT NULL,
+  standbys text[] NOT NULL,
+  PRIMARY KEY (is_only_row),
+  CHECK (is_only_row)
+);
+COMMENT ON TABLE vault_record IS 'The vault whose signatures the ledger adapter has used last';
+COMMENT ON COLUMN vault_record.record_id IS 'The identity of its file; empty for a vault of version 0.5.0 or earlier';
+COMMENT ON COLUMN vault_record.epoch IS 'The number of takeovers. No signature from an earlier epoch is used';
+COMMENT ON COLUMN vault_record.standbys IS 'The standbys that have all of its payments. Only these can be promoted';
 
 CREATE TABLE webhooks.endpoint (
   webhook_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,

@@ -14,6 +14,8 @@ decoin_gate_host: "{{ operator }}"
 # Bitcoin and EVM chains, as in NETWORKS_FILE, and a separate machine for the vault, which supplies their keys.
 networks: []
 vault_host: ""
+# A further machine, to which 'exchange promote-vault' moves the withdrawals if the vault's is lost.
+vault_standby_host: ""
 # More addresses for the firewall: of machines that may use SSH and administer, and of others such as a second site.
 other_operators: []
 other_hosts: []
@@ -45,7 +47,7 @@ deploy: "{{ playbook_dir | dirname }}"
 secrets: "{{ folder }}/secrets"
 tries: "{{ patience_s | int // 3 }}"
 redis_servers: "{{ nodes[:2] }}"
-vault_hosts: "{{ [vault_host] if vault_host else [] }}"
+vault_hosts: "{{ [vault_host, vault_standby_host] | select | list }}"
 # Empty without DeCoin, or if the operator runs a gate separately.
 gate_hosts: "{{ [] if settings.DECOIN_NODE_URL | default('none') | lower == 'none'
   or 'DECOIN_GATE_URL' in settings | combine(process_settings.ledger | default({})) else [decoin_gate_host] }}"
@@ -95,6 +97,9 @@ second_site_hosts: "{{ (second_site_settings | combine(settings) | dict2items
   | selectattr('key', 'in', ['WITNESS', 'STANDBYS', 'VAULT_STANDBY']) | map(attribute='value') | select | join(',')
   | regex_findall(endpoint_host) + second_site_saved.hosts | default([])) | unique | sort }}"
 second_site_operators: "{{ second_site_saved.operators | default([]) }}"
+# Only vault.env lists the standby at this site, because later runs take VAULT_STANDBY in hosts.env for the second site's.
+vault_standbys: "{{ [vault_standby_host ~ ':' ~ status_ports.vault,
+  (second_site_settings | combine(settings)).VAULT_STANDBY | default('')] | select | join(',') }}"
 
 # Backups. pgBackRest is configured by the first run that reaches all of PostgreSQL's hosts.
 backup_settings: "{{ settings | combine(process_settings.backups | default({})) }}"

@@ -1,7 +1,7 @@
 # Prepares a machine that runs only the vault or the gate.
 - name: Update the package lists, and install the vault's firewall and exporter
   apt:
-    name: "{{ ['nftables', 'prometheus-node-exporter'] if address == vault_host else [] }}"
+    name: "{{ ['nftables', 'prometheus-node-exporter'] if address in vault_hosts else [] }}"
     install_recommends: false
     cache_valid_time: 86400
     lock_timeout: 300
@@ -18,8 +18,13 @@
     mode: "644"
 
 # The gate shares its machine with the DeCoin node, whose firewall is not ours to replace.
-- when: address == vault_host
+- when: address in vault_hosts
   block:
     - import_tasks: firewall.yml
     - import_tasks: node-exporter.yml
-    - import_tasks: vault-keys.yml
+
+- import_tasks: vault-keys.yml
+  when: address == vault_host
+
+- import_tasks: vault-standby-seed.yml
+  when: address == vault_standby_host

@@ -1,5 +1,5 @@
-# The seed is created on the vault's host and never leaves it. This machine keeps the public keys, so that a replacement
-# host cannot silently begin with other wallets.
+# The seed is created on the vault's host, and only a standby gets a copy. This machine keeps the public keys, so that a
+# replacement host cannot silently begin with other wallets.
 - vars:
     known: "{{ lookup('file', secrets ~ '/vault.public') if (secrets ~ '/vault.public') is file else '' }}"
     seed: /var/lib/exchange/secrets/vault.seed

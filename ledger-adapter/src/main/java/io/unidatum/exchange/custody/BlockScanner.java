@@ -53,6 +53,7 @@ public final class BlockScanner {
     private boolean upToDate;
     private long lastIndexedAccount;
     private boolean hasAllAddresses;
+    private boolean hasUndonePayments;
 
     /** Resumes at the recorded height. A new scan starts at {@code first_block} if set, or else after the tip. */
     public BlockScanner(final NetworkSession session) throws SQLException, NodeException {
@@ -88,6 +89,11 @@ public final class BlockScanner {
     /** Whether the last step reached the chain tip. */
     public boolean isUpToDate() {
         return upToDate;
+    }
+
+    /** Whether a reorg has reopened payments, which only a new session reads from the vault. */
+    boolean hasUndonePayments() {
+        return hasUndonePayments;
     }
 
     /** Reads some blocks, and returns the amount of work done. */
@@ -197,6 +203,7 @@ public final class BlockScanner {
             advance(connection, from);
             CoinRecords.rollBack(connection, name, from);
             DoubtRecords.rollBack(connection, name, from);
+            hasUndonePayments |= UndonePayments.rollBack(connection, name, from);
             return DepositRecords.rollBack(connection, name, from);
         });
         LOGGER.warn(
@@ -216,6 +223,7 @@ public final class BlockScanner {
             return false;
         }
         records.record(connection, agreed.get());
+        PaymentOutcomes.seal(connection, session, agreed.get(), versions);
         Sql.change(connection, BLOCK, name, nextHeight, versions.get(0).hash());
         Sql.change(
                 connection,

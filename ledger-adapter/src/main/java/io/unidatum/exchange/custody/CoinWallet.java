@@ -1,13 +1,17 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.custody.DueWithdrawals.Due;
+import io.unidatum.exchange.network.Broadcast;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Payment.Spent;
+import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.bitcoin.BitcoinPayments;
+import io.unidatum.exchange.network.bitcoin.BitcoinTransfer;
 import io.unidatum.exchange.network.bitcoin.FeeRates;
+import io.unidatum.exchange.network.bitcoin.ReplacementCost;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -184,20 +188,26 @@ final class CoinWallet implements Wallets {
     public String raise(final Payment payment, final Cause cause, final Head head) throws SQLException, NodeException {
         final long before = payment.price().maxFee().longValue();
         final FeeRates rates = feeRates();
-        if (cause == Cause.REJECTED && !mayBeTooCheap(payment, rates)) {
+        final boolean isUnderpriced = payments.broadcast(payment) == Broadcast.Outcome.UNDERPRICED;
+        final ReplacementCost cost =
+                cause != Cause.REJECTED || isUnderpriced ? replacementCost(payment) : ReplacementCost.NONE;
+        final boolean isOutbid = cost.fee(payment.price().gas()) > payment.fee().longValue();
+        if (cause == Cause.REJECTED && !isOutbid && !mayBeTooCheap(payment, rates)) {
             return null;
         }
         // A refused version need not be outbid, beyond the small increase that the vault always makes.
         final long rate = Math.max(rates.offer(), payments.isRefused(payment) ? before : before + before / 4 + 1);
-        final String blocker = payments.replace(payment, coins.request(rate));
+        final long outbiddingRate = Math.max(rate, cost.rate(replacementSize(payment, 0)));
+        final String blocker = payments.replace(payment, coins.request(outbiddingRate));
         if (blocker == null) {
             return null;
         }
         return coins.spend(head, rate, (selection, request) -> {
-            request.coins = selection.cover(rate * payment.price().gas(), 0);
+            request.coins = selection.cover(outbiddingRate * payment.price().gas(), 0);
             if (request.coins.isEmpty()) {
                 return blocker;
             }
+            request.price = FreeCoins.price(Math.max(rate, cost.rate(replacementSize(payment, request.coins.size()))));
             return coins.verify(request.coins) ? payments.replace(payment, request) : UNCONFIRMED;
         });
     }
@@ -220,6 +230,29 @@ final class CoinWallet implements Wallets {
             }
         }
         return Map.of(asset.asset(), asset.text(sum));
+    }
+
+    /**
+     * Asks the nodes what a replacement must pay. A recipient who spends an unconfirmed payout raises that price by the
+     * fee of their own transaction. A price above {@code fee_limit} is ignored, since another node may take less.
+     */
+    private ReplacementCost replacementCost(final Payment payment) throws NodeException {
+        final ReplacementCost cost = node.replacementCost(payment.ids());
+        final long size = replacementSize(payment, 0);
+        return cost.rate(size) * size <= feeLimit() ? cost : ReplacementCost.NONE;
+    }
+
+    /** Returns the size in vB of the next version, which has one change output, or of this one if that is smaller. */
+    private long replacementSize(final Payment payment, final int addedCoins) {
+        final List<String> recipients = new ArrayList<>(session.own().wallets());
+        payment.outputs().stream()
+                .filter(output -> !output.leftOut())
+                .forEach(output -> recipients.add(output.address()));
+        final int size = BitcoinTransfer.size(
+                payment.coins().size() + addedCoins,
+                recipients,
+                BitcoinChain.of(session.settings().chain()));
+        return addedCoins > 0 ? size : Math.min(size, payment.price().gas());
     }
 
     /** Whether a higher fee may help. A node can refuse a low fee in words that are not recognised. */

@@ -75,7 +75,7 @@ final class ColdCoins {
         final Map<String, Long> heights = new LinkedHashMap<>();
         long sum = 0;
         for (final Recorded coin : coins) {
-            final long worth = node.worth(coin.id(), cold);
+            final long worth = node.spendable(coin.id(), cold);
             if (worth > 0) {
                 inputs.add(new BitcoinTransfer.Input(coin.id(), worth, null));
                 heights.put(coin.id().split(":")[0], coin.height());
@@ -89,8 +89,14 @@ final class ColdCoins {
                 return Psbt.of(inputs, outputs.subList(0, rest < DUST ? 1 : 2), cold, key, previous(heights), chain);
             }
         }
+        final boolean isOpened =
+                database.transact(connection -> OpeningCoins.areLoaded(connection, settings.name(), cold));
         throw new IllegalArgumentException(
-                "the cold address has only " + settings.coin().text(BigInteger.valueOf(sum)) + " for this and its fee");
+                "the cold address has only " + settings.coin().text(BigInteger.valueOf(sum)) + " for this and its fee"
+                        + (isOpened
+                                ? ""
+                                : ", apart from any coins from before the exchange watched it. The ledger adapter has not"
+                                        + " loaded those yet, and needs a node that serves scantxoutset"));
     }
 
     /** Returns the transactions with the given ids and block heights, and warns of each that cannot be found. */

@@ -90,7 +90,7 @@ public final class ColdReturn {
         }
         final Price now = node.price(own.cold(), wallet, asset, units);
         final Price price = new Price(now.gas(), now.maxFee().multiply(FEE_CAP_MULTIPLIER), now.priorityFee());
-        return new EthereumTransfer(settings.chainId(), node.nonce(own.cold(), height), price, wallet, asset, units)
+        return new EthereumTransfer(settings.chainId(), node.pendingNonce(own.cold()), price, wallet, asset, units)
                 .unsigned();
     }
 

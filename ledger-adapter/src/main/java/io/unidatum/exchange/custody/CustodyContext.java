@@ -6,7 +6,7 @@ import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Setting;
-import java.net.URI;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,8 +20,9 @@ public final class CustodyContext {
 
     @Setting(
             name = "VAULT_URL",
-            text = "The vault that signs payments on the networks of NETWORKS_FILE that have a payout_key")
-    public URI vaultUrl;
+            text = "The vault that signs payments on the networks of NETWORKS_FILE that have a payout_key. List "
+                    + "its standby at the same site too: the adapter uses whichever of them signs")
+    public UrlList vaultUrl;
 
     public String vaultSecret = "";
 
@@ -61,6 +62,7 @@ public final class CustodyContext {
     public long readWaitMs = 2_000;
 
     private byte[] sealKey;
+    private VaultClient vault;
 
     /** Derives the key of {@link DepositSeals}. Ed25519 is deterministic, so it is the same after a restart. */
     public void sealWith(final Ed25519Key adapterKey) {
@@ -80,9 +82,15 @@ public final class CustodyContext {
 
     /** Wraps the gateway so that refunds are cleared with the vault first. The network threads do that themselves. */
     public CommandGateway guard(final CommandGateway cluster) {
-        return cluster == null || vaultAssets().isEmpty()
-                ? cluster
-                : new GuardedRefunds(cluster, new VaultClient(vaultUrl, vaultSecret));
+        return cluster == null || vaultAssets().isEmpty() ? cluster : new GuardedRefunds(cluster, vault());
+    }
+
+    /** Returns the process's one client, so that all callers turn away from a vault that has been replaced. */
+    public synchronized VaultClient vault() {
+        if (vault == null) {
+            vault = new VaultClient(vaultUrl, vaultSecret);
+        }
+        return vault;
     }
 
     /** The assets whose withdrawals the vault signs. */

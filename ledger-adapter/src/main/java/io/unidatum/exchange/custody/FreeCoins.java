@@ -35,6 +35,11 @@ final class FreeCoins {
                 AND d.transaction_id = split_part(c.coin_id, ':', 1)))
             ORDER BY units DESC, coin_id""";
 
+    /** A reorg can bring back any version of these payments, including one that has lost against another. */
+    private static final String WATCHED = """
+            SELECT DISTINCT unnest(coins) FROM network_transactions
+            WHERE network = ? AND (closed_at IS NULL OR closed_height > ?)""";
+
     private final NetworkSession session;
     private final OpenPayments payments;
     private final BitcoinPayments node;
@@ -90,8 +95,13 @@ final class FreeCoins {
     /** Creates a request at a fee rate in sat/vB. */
     PaymentRequest request(final long rate) throws SQLException {
         final PaymentRequest request = payments.request();
-        request.price = new Price(0, BigInteger.valueOf(rate), BigInteger.ZERO);
+        request.price = price(rate);
         return request;
+    }
+
+    /** Returns the price of a request at a fee rate in sat/vB. */
+    static Price price(final long rate) {
+        return new Price(0, BigInteger.valueOf(rate), BigInteger.ZERO);
     }
 
     /** Asks the node again about the coins that it did not confirm, and returns the sum of the free coins. */
@@ -111,7 +121,7 @@ final class FreeCoins {
             final String address = coin.account() == 0
                     ? session.own().wallets().get(0)
                     : session.own().deposit(coin.account());
-            if (node.worth(coin.id(), address) == coin.units()) {
+            if (node.spendable(coin.id(), address) == coin.units()) {
                 doubted.remove(coin.id());
                 session.alerts().clear(coin.id());
             } else {
@@ -130,12 +140,16 @@ final class FreeCoins {
         return coins.stream().filter(coin -> !doubted.containsKey(coin.id())).toList();
     }
 
-    /** Returns the confirmed, mature coins that no open payment spends, largest first. */
+    /** Returns the confirmed, mature coins that no open or watched payment spends, largest first. */
     private List<Spent> unspent(final Head head) throws SQLException {
         final Set<String> taken = payments.all().stream()
                 .flatMap(payment -> payment.coins().stream())
                 .map(Spent::id)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        taken.addAll(session.list(
+                WATCHED,
+                row -> row.getString(1),
+                head.height() - session.settings().watchedBlocks()));
         final Confirmations confirmations =
                 session.settings().confirmations(session.settings().coin());
         return session

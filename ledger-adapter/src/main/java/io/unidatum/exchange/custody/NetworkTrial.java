@@ -90,6 +90,7 @@ public final class NetworkTrial {
             if (!settings.isBitcoin()) {
                 new EthereumTrial(settings, node, what, findings).run();
             }
+            new MethodTrial(settings, rpc, what, findings).run();
         } catch (final NodeException ex) {
             report(Verdict.FAILED, what, ex.getMessage());
         }

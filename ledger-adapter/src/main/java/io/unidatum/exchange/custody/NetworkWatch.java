@@ -46,6 +46,7 @@ public final class NetworkWatch implements Agent {
     private final Nodes nodes;
     private final ConfirmedBalances balances;
     private final SurplusSearch surpluses = new SurplusSearch();
+    private final OpeningCoins openingCoins = new OpeningCoins();
     private final NetworkAlerts troubles;
     private final NetworkAddresses addresses;
     private final VaultClient vault;
@@ -78,7 +79,7 @@ public final class NetworkWatch implements Agent {
         balances = new ConfirmedBalances(settings, nodes);
         troubles = new NetworkAlerts(settings.name());
         addresses = new NetworkAddresses(settings, troubles);
-        vault = settings.payoutKey() != null ? new VaultClient(context.vaultUrl, context.vaultSecret) : null;
+        vault = settings.payoutKey() != null ? context.vault() : null;
         executor = ClusterCommands.threads(roleName());
     }
 
@@ -146,7 +147,7 @@ public final class NetworkWatch implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.close(retries);
+        CloseHelper.closeAll(retries, openingCoins);
         executor.shutdownNow();
     }
 
@@ -179,8 +180,15 @@ public final class NetworkWatch implements Agent {
         final Head head = nodes.head();
         final int blocks = scanner.doWork(head) + retries.doWork(nowMs);
         hasNews |= blocks > 0;
+        if (scanner.hasUndonePayments()) {
+            scanner = null;
+            return 1;
+        }
         int work = 0;
         if (isCurrent(head) && scanner.isUpToDate()) {
+            if (settings.isBitcoin()) {
+                work += openingCoins.doWork(session, head, nowMs);
+            }
             if (settings.deposits()) {
                 work += credits.doWork(head, hasNews, nowMs);
                 waiting.doWork(head, nowMs);

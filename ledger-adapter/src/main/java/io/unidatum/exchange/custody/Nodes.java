@@ -108,15 +108,15 @@ public final class Nodes {
         if (!agreed.containsKey(deposit)) {
             return false;
         }
+        return hash(height).equals(Optional.of(agreed.get(deposit)));
+    }
+
+    /** The hash of a block as the nodes have it in this step; empty if they differ, or one lacks it. */
+    Optional<String> hash(final long height) throws NodeException {
         if (!hashes.containsKey(height)) {
             hashes.put(height, AsyncRequest.each(all, node -> node.hash(height)));
         }
-        return hashes.get(height).stream().allMatch(Optional.of(agreed.get(deposit))::equals);
-    }
-
-    /** The hash of a block as the nodes have it now; empty if they differ, or one lacks it. */
-    Optional<String> hash(final long height) throws NodeException {
-        final List<Optional<String>> versions = AsyncRequest.each(all, node -> node.hash(height));
+        final List<Optional<String>> versions = hashes.get(height);
         return Set.copyOf(versions).size() == 1 ? versions.get(0) : Optional.empty();
     }
 

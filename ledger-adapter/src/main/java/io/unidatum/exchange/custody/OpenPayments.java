@@ -65,7 +65,8 @@ final class OpenPayments {
             WHERE network = d.name""";
 
     private final NetworkSession session;
-    private final VaultClient vault;
+    private final ActiveVault vault;
+    private final UndonePayments undone;
     private final PaymentVersions versions;
     private final TreeMap<Long, Payment> open = new TreeMap<>();
     private final Map<String, Mined> mined = new HashMap<>();
@@ -81,7 +82,8 @@ final class OpenPayments {
 
     OpenPayments(final NetworkSession session, final VaultClient vault) throws SQLException {
         this.session = session;
-        this.vault = vault;
+        this.vault = new ActiveVault(session.database(), vault);
+        undone = new UndonePayments(session);
         next = session.list(FROM, row -> row.getLong(1)).get(0);
         recorded = next;
         versions = new PaymentVersions(session);
@@ -96,12 +98,16 @@ final class OpenPayments {
      *     lost.
      */
     void refresh(final Head head, final boolean queryVault) throws SQLException, NodeException {
+        if (queryVault) {
+            undone.report();
+            open.keySet().removeIf(undone::isWrittenOff);
+        }
         if (queryVault || !isComplete) {
             // A response that was lost may have held a new version of any open payment.
             final long first = isComplete ? next : oldest();
             isComplete = false;
             for (final Payment payment : list(session.name(), first)) {
-                if (!isClosed(payment.number())) {
+                if (!isClosed(payment.number()) && !undone.isWrittenOff(payment.number())) {
                     keep(payment);
                 }
                 next = Math.max(next, payment.number() + 1);
@@ -180,8 +186,34 @@ final class OpenPayments {
         return versions.wasJustCancelled(recipient, asset);
     }
 
+    UndonePayments undone() {
+        return undone;
+    }
+
+    /**
+     * Returns the version whose change another open payment spends. That version was once confirmed, and any other
+     * would invalidate the later payment.
+     */
+    Optional<String> spentVersion(final Payment payment) {
+        if (payment.coins().isEmpty()) {
+            return Optional.empty();
+        }
+        return open.values().stream()
+                .flatMap(other -> other.coins().stream())
+                .map(coin -> coin.id().substring(0, coin.id().indexOf(':')))
+                .filter(payment.ids()::contains)
+                .findFirst();
+    }
+
+    /** Closes a payment that is confirmed, or a sweep that is given up. */
     void close(final Payment payment) throws SQLException {
-        versions.close(payment, recorded);
+        close(payment, mined(payment).map(Mined::height).orElse(null));
+    }
+
+    /** Closes a payment until a reorg replaces the block at the given height. */
+    void close(final Payment payment, final Long height) throws SQLException {
+        undone.remove(payment);
+        versions.close(payment, height, recorded);
         open.remove(payment.number());
         takenIds.remove(payment.number());
     }
@@ -310,7 +342,7 @@ final class OpenPayments {
         final List<Payment> all = new ArrayList<>();
         do {
             request.number = all.isEmpty() ? from : all.get(all.size() - 1).number() + 1;
-        } while (all.addAll(vault.call("payments", request, Payment.class)));
+        } while (all.addAll(vault.list(request)));
         return all;
     }
 
@@ -328,10 +360,15 @@ final class OpenPayments {
         return complete.isPresent() ? post(payment, complete.get()) : Broadcast.Outcome.REFUSED;
     }
 
-    /** Broadcasts a version that pays at least what the one with this id does. */
-    void postBooked(final Payment payment, final String id) throws SQLException {
+    /** Broadcasts the version with this id. Returns the reason if no node takes it, or else null. */
+    String postVersion(final Payment payment, final String id) throws SQLException {
         final Version newest = versions.newest(payment);
-        post(payment, newest.omits() ? versions.find(id).orElse(newest) : newest);
+        final Optional<Version> version = newest.id().equals(id) ? Optional.of(newest) : versions.find(id);
+        if (version.isEmpty()) {
+            return "its version " + id + " is not stored";
+        }
+        post(payment, version.get());
+        return versions.find(id).orElseThrow().last().reason();
     }
 
     /** Returns the item under which an output's withdrawal is held. */

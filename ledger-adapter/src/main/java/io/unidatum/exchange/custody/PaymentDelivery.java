@@ -76,21 +76,40 @@ final class PaymentDelivery {
         }
         overtakenAt.remove(payment.number());
         final Optional<String> booked = ends.bookedVersion(payment);
-        String blocker = null;
+        final Optional<String> spent = payments.spentVersion(payment);
         if (booked.isPresent()) {
-            // A reorg has dropped the version that completed a withdrawal. A replacement would omit that withdrawal,
-            // since it has ended, and it would never be paid.
-            payments.postBooked(payment, booked.get());
+            payments.undone().addIfInNoBlock(payment);
+        }
+        final String trouble;
+        if (spent.isPresent()) {
+            trouble = payments.postVersion(payment, spent.get());
+        } else if (booked.isPresent()) {
+            trouble = resend(payment, booked.get());
         } else {
-            blocker = push(payment, head);
+            final String blocker = push(payment, head);
+            trouble = blocker == null ? payments.broadcastError(payment) : blocker;
         }
         final String about = OpenPayments.name(payment);
-        final String trouble = blocker == null ? payments.broadcastError(payment) : blocker;
         if (trouble == null) {
             session.alerts().clear(about);
         } else {
             session.waits(about, about + " is stuck: " + trouble);
         }
+    }
+
+    /**
+     * Broadcasts the version that has completed a withdrawal, or else a dearer one that pays the same. A new version
+     * would omit that withdrawal, because it has ended. Returns the reason if no node takes either, or else null.
+     */
+    private String resend(final Payment payment, final String booked) throws SQLException {
+        final String trouble = payments.postVersion(payment, booked);
+        final String newest = payment.ids().get(payment.ids().size() - 1);
+        final boolean isNewestRight = payment.outputs().stream()
+                .allMatch(output ->
+                        output.leftOut() != (isOwed(output) || ends.isCompletedBy(payment, output.withdrawal())));
+        return trouble != null && !newest.equals(booked) && isNewestRight
+                ? payments.postVersion(payment, newest)
+                : trouble;
     }
 
     /** Gives a payment up once the other transaction is confirmed. Until then, a reorg could let it be mined. */
@@ -99,9 +118,13 @@ final class PaymentDelivery {
         final Confirmations confirmations =
                 session.settings().confirmations(session.settings().coin());
         final boolean isConfirmed = confirmations.areMet(head, height, Long.MAX_VALUE);
-        if (isConfirmed && payment.withdrawals().stream().noneMatch(ends::isOpen)) {
+        // The customer of an undone payment is still unpaid, so only an operator can give that payment up.
+        final boolean isOwed = payment.withdrawals().stream().anyMatch(ends::isOpen)
+                || payments.undone().contains(payment)
+                        && ends.bookedVersion(payment).isPresent();
+        if (isConfirmed && !isOwed) {
             wallets.settle(payment, head);
-            payments.close(payment);
+            payments.close(payment, height);
         }
         // A sweep loses against any earlier one that a restored database lacks. If funds have left the address in
         // another way, settling it has raised the alarm.

@@ -96,9 +96,14 @@ final class PaymentFinalizer {
     /** Returns the version by which the ledger shows a withdrawal as completed. It must be paid even after a reorg. */
     Optional<String> bookedVersion(final Payment payment) {
         return payment.withdrawals().stream()
-                .map(withdrawal -> states.getOrDefault(key(withdrawal), Booked.NOT))
+                .map(this::booked)
                 .flatMap(booked -> payment.ids().stream().filter(booked::isCompletedBy))
                 .findFirst();
+    }
+
+    /** Whether the ledger shows a withdrawal as completed by any version of the payment. */
+    boolean isCompletedBy(final Payment payment, final Payment.Withdrawal withdrawal) {
+        return payment.ids().stream().anyMatch(booked(withdrawal)::isCompletedBy);
     }
 
     /** Whether a payment on any network may have been made without being debited from the customer's balance. */
@@ -168,20 +173,21 @@ final class PaymentFinalizer {
             return false;
         }
         final Payment.Withdrawal withdrawal = output.withdrawal();
-        if (withdrawal == null || state(withdrawal) == COMPLETED) {
+        if (withdrawal == null) {
             return true;
+        }
+        if (state(withdrawal) == COMPLETED) {
+            return !isCompletedBy(payment, withdrawal) || isStillPaid(payment, output, mined);
         }
         if (!commands.mayBeSent(String.valueOf(withdrawal.id()), nowMs)) {
             return false;
         }
         final String id = mined.transaction();
-        final Predicate<Block> pays = block -> pays(block, id, payment, output);
-        final boolean isPaid = session.nodes().confirm(mined.height(), true, pays);
-        if (!isPaid
-                && !session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.hasOutcome(id)))) {
-            session.waits(id, "the nodes do not confirm what " + id + " did in block " + mined.height());
+        final Optional<Boolean> outcome = isPaid(payment, output, mined);
+        if (outcome.isEmpty()) {
             return false;
         }
+        final boolean isPaid = outcome.get();
         if (!isOpen(withdrawal)) {
             if (isPaid) {
                 session.change(FORGET, id, withdrawal.id(), withdrawal.account(), output.asset(), withdrawal.amount());
@@ -205,32 +211,76 @@ final class PaymentFinalizer {
         return false;
     }
 
+    /** After a reorg, another version may have been mined, or the same one may have failed. */
+    private boolean isStillPaid(final Payment payment, final Output output, final Mined mined)
+            throws SQLException, NodeException {
+        final String id = mined.transaction();
+        final boolean isUndisturbed = booked(output.withdrawal()).isCompletedBy(id)
+                && !payments.undone().contains(payment);
+        // An earlier version of the adapter sealed no outcomes, and its blocks may be pruned.
+        if (isUndisturbed && PaymentOutcomes.find(session, id, mined.height()).isEmpty()) {
+            return true;
+        }
+        final Optional<Boolean> isPaid = isPaid(payment, output, mined);
+        if (isPaid.equals(Optional.of(false))) {
+            payments.undone().add(payment);
+            session.alarm(
+                    "unpaid " + output.withdrawal().id(),
+                    "withdrawal " + output.withdrawal().id() + " is completed, but since a reorg " + id
+                            + " does not pay it." + " See 'exchange manual networks#undone-payments'");
+        }
+        return isPaid.orElse(false);
+    }
+
+    /** Whether the mined version paid an output; empty if the nodes do not confirm either answer. */
+    private Optional<Boolean> isPaid(final Payment payment, final Output output, final Mined mined)
+            throws SQLException, NodeException {
+        final String id = mined.transaction();
+        final Optional<List<Change>> sealed = PaymentOutcomes.find(session, id, mined.height());
+        if (sealed.isPresent()) {
+            return Optional.of(pays(sealed.get(), id, payment, output));
+        }
+        final Predicate<Block> pays = block -> pays(block.changes(), id, payment, output);
+        if (session.nodes().confirm(mined.height(), true, pays)) {
+            return Optional.of(true);
+        }
+        if (session.nodes().confirm(mined.height(), true, pays.negate().and(block -> block.hasOutcome(id)))) {
+            return Optional.of(false);
+        }
+        session.waits(id, "the nodes do not confirm what " + id + " did in block " + mined.height());
+        return Optional.empty();
+    }
+
     /**
      * Whether a mined version paid an output. A Bitcoin batch can pay an address for one withdrawal and leave out
      * another, so amounts are compared there. Of equal withdrawals, those that were still owed are the ones paid.
      */
-    private boolean pays(final Block block, final String id, final Payment payment, final Output output) {
+    private boolean pays(final List<Change> changes, final String id, final Payment payment, final Output output) {
         if (payment.outputs().size() == 1) {
-            return block.pays(id, output.address(), output.asset());
+            return changes.stream().anyMatch(change -> change.pays(id, output.address(), output.asset()));
         }
-        final Comparator<Output> endedLast = Comparator.comparing(other -> hasEndedOtherwise(other.withdrawal(), id));
+        final Comparator<Output> endedLast =
+                Comparator.comparing(other -> hasEndedOtherwise(payment, other.withdrawal()));
         final List<Output> equal = payment.outputs().stream()
                 .filter(other -> other.address().equals(output.address()))
                 .filter(other -> other.units().equals(output.units()))
                 .sorted(endedLast.thenComparing(Output::leftOut))
                 .toList();
         final Change paid = new Change(id, output.address(), output.asset(), output.units(), false);
-        return Collections.frequency(block.changes(), paid) > equal.indexOf(output);
+        return Collections.frequency(changes, paid) > equal.indexOf(output);
     }
 
-    /** Whether a withdrawal is neither open, nor completed by the transaction. */
-    private boolean hasEndedOtherwise(final Payment.Withdrawal withdrawal, final String id) {
-        final Booked booked = states.getOrDefault(key(withdrawal), Booked.NOT);
-        return booked.state() != OPEN && !booked.isCompletedBy(id);
+    /** Whether a withdrawal is neither open, nor completed by the payment. */
+    private boolean hasEndedOtherwise(final Payment payment, final Payment.Withdrawal withdrawal) {
+        return !isOpen(withdrawal) && !isCompletedBy(payment, withdrawal);
+    }
+
+    private Booked booked(final Payment.Withdrawal withdrawal) {
+        return states.getOrDefault(key(withdrawal), Booked.NOT);
     }
 
     private int state(final Payment.Withdrawal withdrawal) {
-        return states.getOrDefault(key(withdrawal), Booked.NOT).state();
+        return booked(withdrawal).state();
     }
 
     private static List<Long> key(final Payment.Withdrawal withdrawal) {

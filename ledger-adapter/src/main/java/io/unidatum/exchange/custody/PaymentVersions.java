@@ -44,17 +44,21 @@ final class PaymentVersions {
             UPDATE network_transactions SET outcome = b.outcome, reason = b.reason, refusals = b.refusals
             FROM (SELECT ?::text AS name, ?::text AS outcome, ?::text AS reason, ?::integer AS refusals) b
             WHERE network = b.name AND transaction_id = ?""";
-    private static final String CLOSE =
-            "UPDATE network_transactions SET closed_at = clock_timestamp() WHERE network = ? AND payment = ?";
+    private static final String CLOSE = """
+            UPDATE network_transactions SET closed_at = clock_timestamp(), closed_height = ?::bigint, coins = ?
+            WHERE network = ? AND payment = ?""";
 
     /** Also removes the rows of payments that an earlier version of the adapter has closed. */
     private static final String PURGE = """
-            DELETE FROM network_transactions WHERE network = ?
-              AND (closed_at < now() - interval '1 day' OR closed_at IS NULL AND payment >= 0 AND payment < ?)""";
+            DELETE FROM network_transactions t WHERE network = ?
+              AND (closed_at < now() - interval '1 day' AND coalesce(closed_height <= ?, true)
+                OR closed_at IS NULL AND payment >= 0 AND payment < ? AND NOT EXISTS
+                  (SELECT FROM network_undone_payments u WHERE u.network = t.network AND u.payment = t.payment))""";
 
     private static final String CANCELLED = """
             SELECT max(signed_ms), count(DISTINCT payment) FROM network_transactions
-            WHERE network = ? AND recipient = ? AND asset = ? AND omits AND payment >= 0""";
+            WHERE network = ? AND recipient = ? AND asset = ? AND omits AND payment >= 0
+              AND coalesce(closed_at > now() - interval '1 day', true)""";
 
     /** The longest delay after cancelled transfers is this power of two of rounds, about three hours. */
     private static final int MAX_DOUBLINGS = 10;
@@ -156,12 +160,16 @@ final class PaymentVersions {
     /**
      * Closes a payment's versions, and deletes old rows.
      *
+     * @param height the block whose reorg reopens the payment; null if the payment was given up without one.
      * @param openFrom the number below which all of the vault's payments are closed.
      */
-    void close(final Payment payment, final long openFrom) throws SQLException {
+    void close(final Payment payment, final Long height, final long openFrom) throws SQLException {
+        final String[] coins = payment.coins().stream().map(Payment.Spent::id).toArray(String[]::new);
+        final long finalHeight =
+                height == null ? -1 : height - session.settings().watchedBlocks();
         session.database().change(connection -> {
-            Sql.change(connection, CLOSE, session.name(), payment.number());
-            Sql.change(connection, PURGE, session.name(), openFrom);
+            Sql.change(connection, CLOSE, height, coins, session.name(), payment.number());
+            Sql.change(connection, PURGE, session.name(), finalHeight, openFrom);
         });
         payment.ids().forEach(versions::remove);
     }

@@ -3,16 +3,23 @@ package io.unidatum.exchange.custody;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.RecordIdentity;
+import io.unidatum.exchange.network.VaultProtocol;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The HTTP client for the vault. Calls block for a bounded time. Thread safe. */
+/**
+ * The HTTP client for the vault and its standby. It asks the one that has answered last, and then the other. At most one
+ * of them signs. Calls block for a bounded time. Thread safe.
+ */
 public final class VaultClient {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -24,41 +31,96 @@ public final class VaultClient {
     private static final Set<Integer> REFUSALS = Set.of(400, 409);
 
     private final BoundedHttpClient http;
-    private final URI url;
+    private final List<URI> urls;
     private final String secret;
+    private volatile int preferred;
+    private RecordIdentity newest = RecordIdentity.NONE;
 
-    public VaultClient(final URI url, final String secret) {
-        this(url, secret, TIMEOUT);
+    /**
+     * A vault's response.
+     *
+     * @param record {@link RecordIdentity#NONE} if the vault is of version 0.5.0 or earlier.
+     * @param standbys the standbys that had a copy of the results before the vault returned them.
+     */
+    record Response<T>(List<T> results, RecordIdentity record, List<String> standbys) {}
+
+    public VaultClient(final UrlList urls, final String secret) {
+        this(urls, secret, TIMEOUT);
     }
 
-    VaultClient(final URI url, final String secret, final Duration timeout) {
+    VaultClient(final UrlList urls, final String secret, final Duration timeout) {
         http = new BoundedHttpClient(timeout, MAX_RESPONSE_BYTES);
-        this.url = url;
+        this.urls = urls.all();
         this.secret = secret;
     }
 
     /**
      * Executes an action at the vault.
      *
-     * @throws NodeException if the vault does not respond, or refuses ({@link NodeException#isDefinite}).
+     * @throws NodeException if no vault responds, or one refuses ({@link NodeException#isDefinite}).
      */
     public <T> List<T> call(final String action, final Object request, final Class<T> type) throws NodeException {
+        return send(action, request, type).results();
+    }
+
+    /** As {@link #call}, but also returns who has signed. */
+    <T> Response<T> send(final String action, final Object request, final Class<T> type) throws NodeException {
+        final int first = preferred;
+        final List<String> failures = new ArrayList<>();
+        for (int i = 0; i < urls.size(); i++) {
+            final int index = (first + i) % urls.size();
+            try {
+                final Response<T> response = send(urls.get(index), action, request, type);
+                preferred = index;
+                return response;
+            } catch (final NodeException ex) {
+                if (ex.isDefinite() && failures.isEmpty() || urls.size() == 1) {
+                    throw ex;
+                }
+                // A refusal by the second vault is not definite, because the first may have signed without responding.
+                preferred = ex.isDefinite() ? index : preferred;
+                failures.add(ex.getMessage());
+            }
+        }
+        throw new NodeException(String.join("; ", failures));
+    }
+
+    /** Remembers a vault's identity, and returns false if another vault is known to have taken over from it. */
+    synchronized boolean admit(final RecordIdentity record) {
+        if (newest.supersedes(record)) {
+            return false;
+        }
+        newest = record;
+        return true;
+    }
+
+    private <T> Response<T> send(final URI url, final String action, final Object request, final Class<T> type)
+            throws NodeException {
         try {
             final HttpResponse<String> response = http.send(HttpRequest.newBuilder(url.resolve("/vault/" + action))
                     .header("Authorization", "Bearer " + secret)
                     .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(request)))
                     .build());
-            if (response.statusCode() != OK) {
-                final String message = "the vault does not sign: "
-                        + MAPPER.readTree(response.body()).path("message").asText();
-                throw REFUSALS.contains(response.statusCode())
-                        ? NodeException.definite(message)
-                        : new NodeException(message);
+            final boolean isAnswer = response.statusCode() == OK || REFUSALS.contains(response.statusCode());
+            final RecordIdentity record = RecordIdentity.parse(
+                    response.headers().firstValue(VaultProtocol.RECORD_HEADER).orElse(null));
+            if (isAnswer && !admit(record)) {
+                throw new NodeException("the vault at " + url + " has been replaced by its standby");
             }
-            return MAPPER.readerForListOf(type).readValue(response.body());
+            if (response.statusCode() != OK) {
+                final String message = "the vault " + (urls.size() > 1 ? "at " + url + " " : "") + "does not sign: "
+                        + MAPPER.readTree(response.body()).path("message").asText();
+                throw isAnswer ? NodeException.definite(message) : new NodeException(message);
+            }
+            final String standbys =
+                    response.headers().firstValue(VaultProtocol.STANDBYS_HEADER).orElse("");
+            return new Response<>(
+                    MAPPER.readerForListOf(type).readValue(response.body()),
+                    record,
+                    standbys.isEmpty() ? List.of() : List.of(standbys.split(",")));
         } catch (final NodeException ex) {
             throw ex;
-        } catch (final IOException ex) {
+        } catch (final IOException | IllegalArgumentException ex) {
             throw new NodeException("the vault at " + url + " does not answer: " + ex, ex);
         }
     }

@@ -52,12 +52,14 @@ class BitcoinPayoutTest extends NetworkHarness {
     }
 
     @Test
-    void shouldSpendTheCoinThatOnlyALostReplacementUsed() throws Exception {
+    void shouldSpendTheCoinThatOnlyALostReplacementUsedOnceNoReorgCanReviveIt() throws Exception {
         vault.end(payWithALostReplacement());
         vault.replace(folder.resolve("signed"), 0);
         restart();
 
         withdraw(BTC, SMALL_COIN / 2, SECOND);
+        runUntilItSays("too few coins");
+        passTheWatchedDepth();
         mineUntil("2 2");
         assertThat(chain.received(SECOND)).isEqualTo(SMALL_COIN / 2);
         assertReconciled();
@@ -67,6 +69,7 @@ class BitcoinPayoutTest extends NetworkHarness {
     @Test
     void shouldSelectAgainWithoutACoinThatTheVaultRefuses() throws Exception {
         payWithALostReplacement();
+        passTheWatchedDepth();
         fund(ONE);
 
         withdraw(BTC, SMALL_COIN / 2, SECOND);
@@ -238,6 +241,12 @@ class BitcoinPayoutTest extends NetworkHarness {
         assertThat(chain.received(FIRST)).isEqualTo(ONE / 10);
         chain.estimate(6);
         return id;
+    }
+
+    private void passTheWatchedDepth() {
+        for (int i = 0; i < settings.watchedBlocks(); i++) {
+            chain.minePool();
+        }
     }
 
     private void fund(final Long... coins) throws Exception {

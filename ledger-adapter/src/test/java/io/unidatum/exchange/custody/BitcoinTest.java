@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
-import io.unidatum.exchange.fixtures.chains.Btcd;
+import io.unidatum.exchange.fixtures.chains.Bitcoind;
+import io.unidatum.exchange.fixtures.chains.RegtestNode;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.bitcoin.BitcoinChain;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Tests Bitcoin deposits and withdrawals end to end. */
 class BitcoinTest extends NetworkHarness {
@@ -35,7 +36,7 @@ class BitcoinTest extends NetworkHarness {
     private static final String SENT = "SELECT count(*) FROM network_payouts";
 
     private final String name;
-    private Btcd btcd;
+    private RegtestNode node;
 
     BitcoinTest(final TestInfo test) {
         name = test.getTestMethod().orElseThrow().getName();
@@ -43,29 +44,29 @@ class BitcoinTest extends NetworkHarness {
 
     @Override
     void prepare() throws Exception {
-        btcd = Btcd.launch(name);
-        settings = TestNetwork.bitcoin(btcd.url(), "\"cold_address\": \"" + COLD + "\",");
+        node = RegtestNode.launch(name);
+        settings = TestNetwork.bitcoin(node.url(), "\"cold_address\": \"" + COLD + "\",");
     }
 
     @BeforeEach
     void fund() throws Exception {
-        btcd.pay(new Addresses(settings).wallets().get(0), 20 * ONE);
-        btcd.mine(6);
+        node.pay(new Addresses(settings).wallets().get(0), 20 * ONE);
+        node.mine(6);
         runUntil("SELECT next_height FROM network_scans", "117");
     }
 
     @AfterEach
     void stopNode() {
-        CloseHelper.close(btcd);
+        CloseHelper.close(node);
     }
 
     @Test
     void shouldCreditDepositsOnceThoughBlocksAreReplaced() throws Exception {
-        btcd.pay(address(ALICE), 3 * ONE);
-        btcd.mine(1);
+        node.pay(address(ALICE), 3 * ONE);
+        node.mine(1);
         runUntil(DEPOSITS, "seen");
-        btcd.drop(1);
-        btcd.mine(2);
+        node.drop(1);
+        node.mine(2);
         runUntil(DEPOSITS, "credited");
         assertThat(balance(ALICE, BTC)).isEqualTo(3 * ONE);
         assertReconciled();
@@ -74,11 +75,11 @@ class BitcoinTest extends NetworkHarness {
     @Test
     @Slow
     void shouldShowAPendingDepositUntilItIsReplaced() throws Exception {
-        btcd.pay(address(ALICE), 3 * ONE);
+        node.pay(address(ALICE), 3 * ONE);
         runUntil(DEPOSITS, "waiting");
-        btcd.replace(address(ALICE), ONE);
+        node.replace(address(ALICE), ONE);
         runUntil(DEPOSITS, "gone waiting");
-        btcd.mine(2);
+        node.mine(2);
         runUntil(DEPOSITS, "gone credited");
         assertThat(balance(ALICE, BTC)).isEqualTo(ONE);
     }
@@ -86,14 +87,14 @@ class BitcoinTest extends NetworkHarness {
     @Test
     @Slow
     void shouldCreditARewardAfterAHundredBlocks() throws Exception {
-        exchange.createAccount(Btcd.MINER_ACCOUNT);
-        address(Btcd.MINER_ACCOUNT);
-        btcd.mine(99);
+        exchange.createAccount(RegtestNode.MINER_ACCOUNT);
+        address(RegtestNode.MINER_ACCOUNT);
+        node.mine(99);
         runUntil("SELECT count(*) FROM network_deposits WHERE is_mined", "99");
         runFor(3);
         assertThat(exchange.deposits()).isZero();
-        btcd.mine(1);
-        runUntil(() -> balance(Btcd.MINER_ACCOUNT, BTC) / ONE, 50L);
+        node.mine(1);
+        runUntil(() -> balance(RegtestNode.MINER_ACCOUNT, BTC) / ONE, 50L);
     }
 
     @Test
@@ -105,12 +106,12 @@ class BitcoinTest extends NetworkHarness {
         runUntil(SENT, "2");
         assertThat(text("SELECT count(DISTINCT transaction_ids) FROM network_payouts"))
                 .isEqualTo("1");
-        btcd.mine(1);
+        node.mine(1);
         assertReconciled();
         runUntil(STATES, "1 1 3 3");
-        btcd.mine(1);
+        node.mine(1);
         runUntil(STATES, "2 2 3 3");
-        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE).containsEntry(TAPROOT, 2 * ONE);
+        assertThat(node.received(2)).containsEntry(OUTSIDE, ONE).containsEntry(TAPROOT, 2 * ONE);
         assertThat(text("SELECT encode(transaction_id, 'hex') FROM withdrawals WHERE withdrawal_id = " + second))
                 .isEqualTo(text("SELECT transaction_ids[1] FROM network_payouts WHERE withdrawal_id = " + second));
         assertThat(text("SELECT string_agg(reason, '; ' ORDER BY withdrawal_id) FROM withdrawals WHERE state = 3"))
@@ -129,8 +130,8 @@ class BitcoinTest extends NetworkHarness {
         runUntil(SENT, "1");
         withdraw(BTC, ONE / 10, TAPROOT);
         runUntil(SENT, "2");
-        btcd.mine(1);
-        assertThat(btcd.received(1)).containsEntry(OUTSIDE, ONE / 1_000).containsEntry(TAPROOT, ONE / 10);
+        node.mine(1);
+        assertThat(node.received(1)).containsEntry(OUTSIDE, ONE / 1_000).containsEntry(TAPROOT, ONE / 10);
     }
 
     @Test
@@ -141,26 +142,26 @@ class BitcoinTest extends NetworkHarness {
         withdraw(BTC, 22 * ONE, TAPROOT);
         withdraw(BTC, 2 * ONE, OUTSIDE);
         runUntil(SENT, "1");
-        btcd.mine(1);
-        assertThat(btcd.received(1)).containsEntry(OUTSIDE, 2 * ONE).doesNotContainKey(TAPROOT);
+        node.mine(1);
+        assertThat(node.received(1)).containsEntry(OUTSIDE, 2 * ONE).doesNotContainKey(TAPROOT);
     }
 
     @Test
     @Slow
     void shouldOfferThePoolsMinimumWithoutAnEstimate() throws Exception {
-        btcd.imitateFullPool(20, true);
+        node.imitateFullPool(20, true);
         final long id = withdraw(BTC, ONE, OUTSIDE);
         runUntil(SENT, "1");
         assertThat(new PayoutViews(dataSource, ALICE).withdrawal(id)).containsEntry("status", "sent");
-        btcd.mine(1);
-        assertThat(btcd.received(1)).containsEntry(OUTSIDE, ONE);
+        node.mine(1);
+        assertThat(node.received(1)).containsEntry(OUTSIDE, ONE);
     }
 
     @Test
     @Slow
     void shouldRepriceARejectedPaymentAndShowItAsSentOnlyThen() throws Exception {
         final PayoutViews views = new PayoutViews(dataSource, ALICE);
-        btcd.imitateFullPool(20, false);
+        node.imitateFullPool(20, false);
         final long id = withdraw(BTC, ONE, OUTSIDE);
         runUntil(SENT, "1");
         assertThat(views.withdrawal(id))
@@ -169,10 +170,10 @@ class BitcoinTest extends NetworkHarness {
                 .containsEntry("reason", "waiting for the network to accept the payment");
         runUntil(() -> views.withdrawal(id).get("status"), "sent");
         final Object shown = views.withdrawal(id).get("transaction_id");
-        btcd.mine(2);
+        node.mine(2);
         runUntil(STATES, "2");
         assertThat(views.withdrawal(id)).containsEntry("transaction_id", shown);
-        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE);
+        assertThat(node.received(2)).containsEntry(OUTSIDE, ONE);
     }
 
     @Test
@@ -183,9 +184,9 @@ class BitcoinTest extends NetworkHarness {
         runUntil(SENT, "1");
         restore();
         runUntil(SENT, "1");
-        btcd.mine(2);
+        node.mine(2);
         runUntil(STATES, "2");
-        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE);
+        assertThat(node.received(2)).containsEntry(OUTSIDE, ONE);
         assertReconciled();
     }
 
@@ -197,9 +198,9 @@ class BitcoinTest extends NetworkHarness {
         runUntil(SENT, "2");
         endByHand(ended);
         runUntil("SELECT max(cardinality(transaction_ids)) FROM network_payouts", "2");
-        btcd.mine(2);
+        node.mine(2);
         runUntil(STATES, "2 3");
-        assertThat(btcd.received(2)).containsEntry(OUTSIDE, ONE).doesNotContainKey(TAPROOT);
+        assertThat(node.received(2)).containsEntry(OUTSIDE, ONE).doesNotContainKey(TAPROOT);
         assertReconciled();
     }
 
@@ -208,17 +209,17 @@ class BitcoinTest extends NetworkHarness {
     void shouldPauseOnlyOnceCoinsHaveLeftWithoutAWithdrawal() throws Exception {
         final GuardedRuns runs = new GuardedRuns(dataSource, false);
         execute("INSERT INTO balances VALUES (%d, %d, %d, 0, 1)".formatted(ALICE, BTC, 20 * ONE));
-        btcd.pay(address(BOB), 3 * ONE);
-        btcd.mine(2);
+        node.pay(address(BOB), 3 * ONE);
+        node.mine(2);
         runUntil(DEPOSITS, "credited");
         withdraw(BTC, 5 * ONE, OUTSIDE);
         runUntil(SENT, "1");
         assertThat(pausedAfterTwoRuns(runs)).as("with a payment in the pool").isEmpty();
-        btcd.mine(1);
+        node.mine(1);
         assertThat(pausedAfterTwoRuns(runs)).as("with a payment in a block").isEmpty();
 
         spendBobsCoinElsewhere(3 * ONE);
-        btcd.mine(1);
+        node.mine(1);
         assertThat(pausedAfterTwoRuns(runs)).containsExactly("BTC");
         withdraw(BTC, ONE, TAPROOT);
         runUntil(STATES, "2 1");
@@ -248,10 +249,10 @@ class BitcoinTest extends NetworkHarness {
     @Test
     @Slow
     void shouldMoveTheExcessToColdStorageAndOfferItsReturnAsAPsbt() throws Exception {
-        btcd.pay(address(ALICE), 40 * ONE);
-        btcd.mine(6);
+        node.pay(address(ALICE), 40 * ONE);
+        node.mine(6);
         runUntil(() -> Files.readAllLines(folder.resolve("signed")).size(), 2);
-        btcd.mine(1);
+        node.mine(1);
         // The balance of 60 BTC exceeds the hot wallet's maximum of 50 BTC, so all but 25 BTC move to cold storage.
         runUntil("SELECT sum(units) FROM network_coins WHERE account_id = -1", "" + 35 * ONE);
         assertReconciled();
@@ -263,21 +264,21 @@ class BitcoinTest extends NetworkHarness {
                 .hasMessageContaining("has only 35");
     }
 
-    /** Needs a real btcd, because the calls depend on timing and cannot be replayed from a recording. */
+    /** Needs a real node, because the calls depend on timing and cannot be replayed from a recording. */
     @Test
-    @EnabledIfEnvironmentVariable(named = "BTCD", matches = ".+")
+    @EnabledIf("hasRealNode")
     @Slow
     void shouldCreditAndPayOnceWhateverHappens() throws Exception {
-        settings = TestNetwork.bitcoin(btcd.url(), "\"confirmations\": 5, \"replace_after_s\": 1,");
+        settings = TestNetwork.bitcoin(node.url(), "\"confirmations\": 5, \"replace_after_s\": 1,");
         backUp();
         restart();
         final Random random = new Random(37);
         final Map<String, Long> owed = new HashMap<>();
         long deposited = 0;
-        btcd.mine(200);
+        node.mine(200);
         for (int i = 1; i <= 150; i++) {
             deposited += ONE / 10 + i;
-            btcd.pay(address(BOB), ONE / 10 + i);
+            node.pay(address(BOB), ONE / 10 + i);
             owed.put(TestNetwork.bitcoinAddress(100 + i), ONE / 100 + i);
             withdraw(BTC, ONE / 100 + i, TestNetwork.bitcoinAddress(100 + i));
             runFor(2);
@@ -285,11 +286,11 @@ class BitcoinTest extends NetworkHarness {
                 case 0 -> restart();
                 case 1 -> {
                     final int blocks = 1 + random.nextInt(3);
-                    btcd.drop(blocks);
+                    node.drop(blocks);
                     runFor(1);
-                    btcd.mine(blocks + 1);
+                    node.mine(blocks + 1);
                 }
-                case 2, 3, 4, 5 -> btcd.mine(1);
+                case 2, 3, 4, 5 -> node.mine(1);
                 default -> runFor(1);
             }
             if (i == 75) {
@@ -298,13 +299,17 @@ class BitcoinTest extends NetworkHarness {
         }
         runUntil(
                 () -> {
-                    btcd.mine(1);
+                    node.mine(1);
                     return text("SELECT count(*) FROM withdrawals WHERE state = 2") + " " + exchange.deposits();
                 },
                 "150 150");
         assertThat(balance(BOB, BTC)).isEqualTo(deposited);
-        assertThat(btcd.received(Integer.MAX_VALUE)).containsAllEntriesOf(owed);
+        assertThat(node.received(Integer.MAX_VALUE)).containsAllEntriesOf(owed);
         assertReconciled();
+    }
+
+    static boolean hasRealNode() {
+        return Bitcoind.isGiven() || System.getenv("BTCD") != null;
     }
 
     private Set<String> pausedAfterTwoRuns(final GuardedRuns runs) throws Exception {
@@ -327,8 +332,8 @@ class BitcoinTest extends NetworkHarness {
     }
 
     private void addCoin(final long units) throws Exception {
-        btcd.pay(new Addresses(settings).wallets().get(0), units);
-        btcd.mine(2);
+        node.pay(new Addresses(settings).wallets().get(0), units);
+        node.mine(2);
         runUntil("SELECT next_height FROM network_scans", "119");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.vault.TestVault;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ class NetworkAtRestTest extends EthereumHarness {
     @Test
     void shouldPollWithoutAFencedTransactionWhileNoMoneyMoves() throws Exception {
         final CustodyContext context = new CustodyContext();
-        context.vaultUrl = vault.url();
+        context.vaultUrl = UrlList.of(vault.url());
         context.vaultSecret = TestVault.SECRET;
         context.pollMs = 0;
         context.retryMs = 0;

@@ -18,6 +18,7 @@ import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.testing.Deadline;
 import io.unidatum.exchange.vault.TestVault;
@@ -57,7 +58,8 @@ abstract class NetworkHarness {
             "V145__cold_transactions",
             "V147__unserved_blocks",
             "V148__small_deposits_measured",
-            "V149__doubts_dismissed");
+            "V149__doubts_dismissed",
+            "V163__undone_payments");
 
     @TempDir
     Path folder;
@@ -66,6 +68,10 @@ abstract class NetworkHarness {
     ScriptedExchange exchange;
     NetworkSettings settings;
     TestVault vault;
+
+    /** The addresses that the adapter is given in place of {@link #vault}'s; null for that one. */
+    UrlList vaultUrls;
+
     NetworkWatch watch;
     OperatorChecks checks = OperatorChecks.none();
     private final CommittedSequence committed = new CommittedSequence();
@@ -108,7 +114,7 @@ abstract class NetworkHarness {
         context.networks = List.of(settings);
         context.checks = checks;
         context.sealWith(ADAPTER_KEY);
-        context.vaultUrl = vault.url();
+        context.vaultUrl = vaultUrls == null ? UrlList.of(vault.url()) : vaultUrls;
         context.vaultSecret = TestVault.SECRET;
         context.pollMs = 0;
         context.batchMs = 0;
@@ -206,16 +212,22 @@ abstract class NetworkHarness {
      */
     final void upgradeFromEarlierVersion() throws SQLException, IOException {
         execute("""
-                DROP TABLE network_transactions, network_sweep_delays, network_cold_transactions;
+                DROP TABLE network_transactions, network_sweep_delays, network_cold_transactions,
+                  network_undone_payments, network_opened_addresses, vault_record;
+                ALTER TABLE network_flows DROP COLUMN outcome, DROP COLUMN outcome_seal;
                 ALTER TABLE chain_scan DROP COLUMN unserved_height;
                 ALTER TABLE network_deposits DROP COLUMN is_measured""");
         for (final String name : MIGRATIONS) {
-            try (InputStream script = NetworkHarness.class.getResourceAsStream("/db/migration/" + name + ".sql")) {
-                execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-            }
+            migrate(name);
         }
         vault.replace(folder.resolve("signed"), 0);
         restart();
+    }
+
+    final void migrate(final String name) throws SQLException, IOException {
+        try (InputStream script = NetworkHarness.class.getResourceAsStream("/db/migration/" + name + ".sql")) {
+            execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
     }
 
     /** Runs a fixed number of duty cycles, so that any work that is already due gets done. */
@@ -265,6 +277,11 @@ abstract class NetworkHarness {
                     .contains("CLEAN", "= ledger")
                     .doesNotContain("surplus");
         }
+    }
+
+    /** Waits until the adapter has no alarm. */
+    final void runUntilAlarmEnds() throws Exception {
+        runUntil(() -> watch.health().alarm(), false);
     }
 
     final long balance(final long account, final int asset) throws SQLException {

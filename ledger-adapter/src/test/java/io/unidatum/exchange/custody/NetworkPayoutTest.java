@@ -9,6 +9,7 @@ import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.vault.TestVault;
 import java.math.BigInteger;
@@ -103,7 +104,8 @@ class NetworkPayoutTest extends PayingHarness {
         final long paid = withdraw(ETH, ONE, OUTSIDE);
         runUntil(SENT, "1");
         final long other = withdraw(BTC, ONE, OUTSIDE);
-        final CommandGateway cluster = new GuardedRefunds(exchange, new VaultClient(vault.url(), TestVault.SECRET));
+        final CommandGateway cluster =
+                new GuardedRefunds(exchange, new VaultClient(UrlList.of(vault.url()), TestVault.SECRET));
         final RequestId id = RequestId.derived("test");
         assertThatThrownBy(() -> cluster.execute(AdapterCommands.failWithdrawal(ALICE, paid, "no"), id, 1))
                 .isInstanceOf(CommandFailedException.class);

@@ -59,6 +59,15 @@ class NetworkTrialTest {
     }
 
     @Test
+    void shouldRejectANodeThatCannotBroadcastOnlyForANetworkThatPays() {
+        node.lie("eth_sendRawTransaction", ".+", "{\"error\":{\"code\":-32601}}");
+
+        assertThat(findings(TestNetwork.PAYING, node.url()).toString())
+                .containsPattern("FAILED [^,]* lacks eth_sendRawTransaction");
+        assertThat(findings("", node.url())).extracting(Finding::verdict).doesNotContain(Verdict.FAILED);
+    }
+
+    @Test
     void shouldOnlyWarnOfAPrunedNode() {
         node.imitate(Quirk.PRUNED_HISTORY, Quirk.PRUNED_STATE);
         assertThat(findings("", node.url()))

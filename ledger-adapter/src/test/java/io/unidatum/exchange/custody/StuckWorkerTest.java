@@ -9,6 +9,7 @@ import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Watchdog;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.StallingServer;
 import io.unidatum.exchange.testing.StallingServer.Mode;
@@ -36,7 +37,7 @@ class StuckWorkerTest {
     @EnumSource(names = {"HEADERS_ONLY", "DRIPS_BODY"})
     void shouldNotWaitForeverForTheVault(final Mode mode) throws IOException {
         try (StallingServer server = new StallingServer(mode)) {
-            final VaultClient vault = new VaultClient(server.url(), "secret", TIMEOUT);
+            final VaultClient vault = new VaultClient(UrlList.of(server.url()), "secret", TIMEOUT);
 
             assertThatThrownBy(() -> vault.call("payments", Map.of(), String.class))
                     .hasMessageContaining("timed out")

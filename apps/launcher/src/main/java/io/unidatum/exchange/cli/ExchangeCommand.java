@@ -18,6 +18,7 @@ import io.unidatum.exchange.cli.operator.journal.JournalCommand;
 import io.unidatum.exchange.cli.operator.monitor.MonitorCommand;
 import io.unidatum.exchange.cli.operator.preflight.PreflightCommand;
 import io.unidatum.exchange.cli.operator.settlement.ColdReturnCommand;
+import io.unidatum.exchange.cli.operator.settlement.PromoteVaultCommand;
 import io.unidatum.exchange.cli.operator.settlement.ProveSettlementCommand;
 import io.unidatum.exchange.cli.operator.settlement.TestDecoinCommand;
 import io.unidatum.exchange.cli.operator.settlement.TestNetworkCommand;
@@ -87,6 +88,7 @@ public final class ExchangeCommand implements Runnable {
             BackupsCommand.class,
             RestoreCommand.class,
             PromoteCommand.class,
+            PromoteVaultCommand.class,
             StatusCommand.class,
             MonitorCommand.class,
             PreflightCommand.class,

@@ -142,6 +142,9 @@ final class BitcoinSigner implements Signer {
             coins.add(coin);
         }
         checkClaims(request);
+        if (before != null) {
+            checkLaterPayments(before);
+        }
         if (request.price.maxFee().signum() <= 0
                 || request.price.maxFee().compareTo(BigInteger.valueOf(MAX_RATE)) > 0
                 || request.change < 1
@@ -173,6 +176,20 @@ final class BitcoinSigner implements Signer {
         }
         if (!claims.isEmpty()) {
             throw new SigningRefusal(CoinClaim.refusal(claims));
+        }
+    }
+
+    /** A payment that a reorg has undone must not be replaced at the cost of a payment that was signed after it. */
+    private void checkLaterPayments(final Payment before) throws SigningRefusal {
+        for (final String id : before.ids()) {
+            if (file.spendsOutputOf(id, before.outputs().size() + MAX_CHANGE)) {
+                throw new SigningRefusal("a later payment spends the change of " + id);
+            }
+        }
+        for (final Spent coin : before.coins()) {
+            if (file.spending(coin.id()).stream().anyMatch(other -> other.number() > before.number())) {
+                throw new SigningRefusal("a later payment has taken over coin " + coin.id());
+            }
         }
     }
 

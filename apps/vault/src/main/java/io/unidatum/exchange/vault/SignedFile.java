@@ -1,8 +1,10 @@
 package io.unidatum.exchange.vault;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.RecordIdentity;
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.ExclusiveFile;
+import io.unidatum.exchange.vault.RecordContents.Header;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
@@ -27,60 +31,44 @@ import org.agrona.CloseHelper;
  * transaction leaves the vault, so a restart cannot lead to a second payment. Not thread safe.
  */
 final class SignedFile implements AutoCloseable {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
-    private final Path file;
+    private final RecordFiles files;
+    private final ExclusiveFile lock;
     private final TreeMap<Long, Payment> payments = new TreeMap<>();
     private final Map<Payment.Withdrawal, Long> byWithdrawal = new HashMap<>();
     private final Map<String, TreeMap<Long, Long>> byNonce = new HashMap<>();
     private final Map<String, Set<Long>> byCoin = new HashMap<>();
+    private RecordIdentity identity;
     private Header header;
     private FileChannel channel;
 
-    /**
-     * The file's first line.
-     *
-     * @param beganMs withdrawals requested before this time may have payments that are not in the file.
-     * @param unsigned earlier withdrawals that are known to have no payment.
-     */
-    private record Header(long beganMs, Set<Payment.Withdrawal> unsigned) {}
-
-    private SignedFile(final Path file) {
-        this.file = file;
+    private SignedFile(final RecordFiles files) throws IOException {
+        this.files = files;
+        lock = files.lock();
     }
 
-    /** Opens or creates the file. A last line truncated by a crash is discarded: its payment never left the vault. */
+    /**
+     * Opens or creates the file. A last line truncated by a crash is discarded: its payment never left the vault.
+     *
+     * @throws IOException if the file is damaged, or another vault has it open.
+     */
     static SignedFile open(final Path file, final long nowMs) throws IOException {
-        final SignedFile signed = new SignedFile(file.toAbsolutePath());
-        if (!Files.exists(file)) {
-            Files.createDirectories(signed.file.getParent());
-            signed.rewrite(new Header(nowMs, Set.of()), List.of());
-            return signed;
-        }
-        final byte[] content = Files.readAllBytes(file);
-        int begin = 0;
+        final SignedFile signed = new SignedFile(RecordFiles.of(file));
         try {
-            for (int end = 0; end < content.length; end++) {
-                if (content[end] == '\n') {
-                    if (begin == 0) {
-                        signed.header = MAPPER.readValue(content, 0, end, Header.class);
-                    } else {
-                        signed.put(MAPPER.readValue(content, begin, end - begin, Payment.class));
-                    }
-                    begin = end + 1;
-                }
-            }
-            if (signed.header == null) {
-                throw new IOException("it has no first line");
-            }
-        } catch (final IOException ex) {
-            // Do not advise restoring a backup: it would lack the latest payments, which would then be made twice.
-            throw new IOException(
-                    file + " is damaged: move it away, and end by hand the withdrawals that are open", ex);
+            signed.load(nowMs);
+        } catch (final IOException | RuntimeException ex) {
+            signed.close();
+            throw ex;
         }
-        signed.channel = FileChannel.open(file, StandardOpenOption.WRITE);
-        signed.channel.truncate(begin).position(begin);
         return signed;
+    }
+
+    RecordFiles files() {
+        return files;
+    }
+
+    /** Returns the identity, which does not change while the file is open. */
+    RecordIdentity identity() {
+        return identity;
     }
 
     /** Whether the file covers a withdrawal, so that the absence of a payment proves that none was signed. */
@@ -107,6 +95,11 @@ final class SignedFile implements AutoCloseable {
                 .filter(payment -> payment.network().equals(network));
     }
 
+    /** Whether a payment spends one of the first outputs of a transaction. */
+    boolean spendsOutputOf(final String transaction, final int outputs) {
+        return IntStream.range(0, outputs).anyMatch(output -> byCoin.containsKey(transaction + ":" + output));
+    }
+
     /** Returns the payments that have a version which spends the coin. */
     List<Payment> spending(final String coin) {
         return byCoin.getOrDefault(coin, Set.of()).stream().map(payments::get).toList();
@@ -129,7 +122,7 @@ final class SignedFile implements AutoCloseable {
     Payment add(final Payment payment) throws IOException {
         final long before = channel.position();
         try {
-            write(channel, payment);
+            DurableFiles.write(channel, RecordContents.line(payment));
             channel.force(false);
         } catch (final IOException ex) {
             channel.truncate(before).position(before);
@@ -165,7 +158,11 @@ final class SignedFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        try (lock) {
+            if (channel != null) {
+                channel.close();
+            }
+        }
     }
 
     private TreeMap<Long, Long> nonces(final String network, final int wallet) {
@@ -181,20 +178,39 @@ final class SignedFile implements AutoCloseable {
         nonces(payment.network(), payment.wallet()).put(payment.nonce(), payment.number());
     }
 
-    private static void write(final FileChannel to, final Object line) throws IOException {
-        DurableFiles.write(to, MAPPER.writeValueAsString(line) + "\n");
+    private void load(final long nowMs) throws IOException {
+        final Path file = files.file();
+        identity = RecordIdentity.random();
+        if (!Files.exists(file)) {
+            rewrite(new Header(nowMs, Set.of()), List.of());
+            return;
+        }
+        final byte[] bytes = Files.readAllBytes(file);
+        final RecordContents contents;
+        try {
+            contents = RecordContents.parse(bytes);
+        } catch (final IOException ex) {
+            // Do not advise restoring a backup: it would lack the latest payments, which would then be made twice.
+            throw new IOException(file + " is damaged: see 'exchange manual networks#losing-the-vault'", ex);
+        }
+        if (contents.identity().equals(RecordIdentity.NONE)) {
+            rewrite(contents.header(), contents.payments().values());
+            return;
+        }
+        identity = contents.identity();
+        header = contents.header();
+        contents.payments().values().forEach(this::put);
+        channel = FileChannel.open(file, StandardOpenOption.WRITE);
+        channel.truncate(contents.length()).position(contents.length());
     }
 
-    private void rewrite(final Header first, final List<Payment> kept) throws IOException {
+    private void rewrite(final Header first, final Collection<Payment> kept) throws IOException {
+        final Path file = files.file();
         final Path next = file.resolveSibling(file.getFileName() + ".new");
-        final FileChannel to = FileChannel.open(
-                next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        Files.write(next, RecordContents.format(first, identity, kept));
+        final FileChannel to = FileChannel.open(next, StandardOpenOption.WRITE);
         try {
-            write(to, first);
-            for (final Payment payment : kept) {
-                write(to, payment);
-            }
-            to.force(true);
+            to.position(to.size()).force(true);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (final IOException ex) {
             to.close();

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.vault;
 
+import io.unidatum.exchange.network.RecordIdentity;
 import io.unidatum.exchange.runtime.JsonClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,14 +10,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 
 /**
- * Replicates the vault's file to the second site's {@link StandbyVault}. A payment is returned to the caller only after
- * it is replicated, so the second site never pays a withdrawal again. Thread safe.
+ * Replicates the vault's file to one {@link StandbyVault}. Thread safe.
  */
 final class SignedFileReplicator {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final JsonClient client = new JsonClient(TIMEOUT);
     private final Path file;
+    private final RecordIdentity identity;
     private final Object writer;
     private final String endpoint;
     private final String secret;
@@ -29,11 +30,16 @@ final class SignedFileReplicator {
      * @param writer the object whose monitor is held while the file is modified.
      * @param endpoint the standby vault's host:port.
      */
-    SignedFileReplicator(final Path file, final Object writer, final String endpoint, final String secret) {
-        this.file = file;
+    SignedFileReplicator(final SignedFile signed, final Object writer, final String endpoint, final String secret) {
+        file = signed.files().file();
+        identity = signed.identity();
         this.writer = writer;
         this.endpoint = endpoint;
         this.secret = secret;
+    }
+
+    String endpoint() {
+        return endpoint;
     }
 
     /**
@@ -56,11 +62,7 @@ final class SignedFileReplicator {
             }
         }
         copied = 0;
-        try {
-            client.post(endpoint, StandbyVault.PATH + "?offset=" + offset, secret, bytes);
-        } catch (final IOException ex) {
-            throw new IOException("there is no copy at VAULT_STANDBY: " + ex.getMessage(), ex);
-        }
+        client.post(endpoint, StandbyVault.PATH + "?offset=" + offset + "&record=" + identity.text(), secret, bytes);
         copied = offset + bytes.length;
     }
 }

@@ -29,7 +29,7 @@ final class Vault {
      * The retention time of finished payments. If the exchange is restored from a backup older than this, the vault
      * cannot identify all withdrawals that were already paid.
      */
-    private static final long KEEP_MS = TimeUnit.DAYS.toMillis(7);
+    static final long KEEP_MS = TimeUnit.DAYS.toMillis(7);
 
     private static final int PAGE = 100;
 

@@ -6,8 +6,13 @@ import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.Setting;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The configuration of a {@link VaultServer}. It must not be modified after launch. */
 public final class VaultContext extends ComponentContext {
@@ -35,9 +40,10 @@ public final class VaultContext extends ComponentContext {
     @Setting(
             name = "VAULT_STANDBY",
             label = "HOST:PORT",
-            allowed = "a host and port",
-            text = "Address of the second site's vault, set on the first site. Each payout is replicated there "
-                    + "before it is sent, so payouts wait while that vault is unreachable")
+            allowed = "one or two of HOST:PORT, separated by a comma",
+            text = "Standby vaults: one at this site, one at the second site, or both. Each payout is replicated there "
+                    + "before it is sent, so payouts wait while one is unreachable. A vault that finds its own address "
+                    + "here stands by until `exchange promote-vault`")
     public EndpointList standby;
 
     public MasterSeed seed;
@@ -47,9 +53,47 @@ public final class VaultContext extends ComponentContext {
     /** The shared secret with which ledger adapters authenticate. */
     public String secret = "";
 
+    /** Whether {@code VAULT_STANDBY} names this vault, and it has not been promoted since. */
+    public boolean standsBy() throws IOException {
+        return listedAs().isPresent() && !Files.exists(RecordFiles.of(file).promoted());
+    }
+
+    /** Whether a standby's copy is the only record here. A new file beside it would know none of its payments. */
+    public boolean hasOnlyACopy() throws IOException {
+        return !Files.exists(file) && Files.exists(RecordFiles.of(file).copy());
+    }
+
+    /** Returns the entry of {@code VAULT_STANDBY} that names this vault. */
+    public Optional<String> listedAs() {
+        return standbys().stream().filter(this::isOwn).findFirst();
+    }
+
+    /** Returns the entries of {@code VAULT_STANDBY} that name other vaults. */
+    List<String> otherStandbys() {
+        return standbys().stream().filter(endpoint -> !isOwn(endpoint)).toList();
+    }
+
+    private List<String> standbys() {
+        return standby == null ? List.of() : standby.all();
+    }
+
+    private boolean isOwn(final String endpoint) {
+        final String host = endpoint.substring(0, endpoint.lastIndexOf(':'));
+        return endpoint.equals(host + ":" + port) && (isSameHost(host, bindHost) || isSameHost(host, ownHost));
+    }
+
+    private static boolean isSameHost(final String one, final String other) {
+        try {
+            return one.equals(other)
+                    || other != null && InetAddress.getByName(one).equals(InetAddress.getByName(other));
+        } catch (final UnknownHostException ex) {
+            return false;
+        }
+    }
+
     void conclude() {
         checkSettings();
-        Checks.check(standby == null || standby.all().size() == 1, "VAULT_STANDBY is one host and port");
+        Checks.check(standbys().size() <= 2, "VAULT_STANDBY names at most two vaults");
         Checks.check(seed != null, "the vault has no keys: set VAULT_SEED_FILE");
         Checks.check(
                 secret.length() >= MIN_SECRET_LENGTH,

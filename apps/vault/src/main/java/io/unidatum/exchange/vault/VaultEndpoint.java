@@ -6,9 +6,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.RecordIdentity;
+import io.unidatum.exchange.network.VaultProtocol;
 import io.unidatum.exchange.network.proof.SigningRequest;
+import io.unidatum.exchange.runtime.JsonRequest;
+import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +43,7 @@ final class VaultEndpoint implements HttpHandler {
     private final StatementSigner statements;
     private final String secret;
     private final LongPredicate isReady;
-    private final SignedFileReplicator copy;
+    private final Standbys standbys;
     private volatile String problem = "";
     private volatile long compactedAtMs = System.currentTimeMillis();
 
@@ -46,15 +51,14 @@ final class VaultEndpoint implements HttpHandler {
      * Creates the endpoint.
      *
      * @param isReady tests whether the vault has read the journal up to a sequence.
-     * @param copy replicates the vault's file to the second site; null if there is no second site.
      */
     VaultEndpoint(
             final Vault vault,
             final StatementSigner statements,
             final String secret,
             final LongPredicate isReady,
-            final SignedFileReplicator copy) {
-        this.copy = copy;
+            final Standbys standbys) {
+        this.standbys = standbys;
         this.vault = vault;
         this.statements = statements;
         this.secret = secret;
@@ -76,6 +80,9 @@ final class VaultEndpoint implements HttpHandler {
         }
         final String action = exchange.getRequestURI().getPath().substring(PATH.length());
         try {
+            standbys.requireActive();
+            exchange.getResponseHeaders()
+                    .set(VaultProtocol.RECORD_HEADER, standbys.identity().text());
             if ("statement".equals(action)) {
                 signStatement(exchange, read(body, SigningRequest.class));
                 return;
@@ -89,9 +96,8 @@ final class VaultEndpoint implements HttpHandler {
                 return;
             }
             final Object signed = sign(action, request);
-            if (copy != null) {
-                copy.update();
-            }
+            standbys.update();
+            exchange.getResponseHeaders().set(VaultProtocol.STANDBYS_HEADER, String.join(",", standbys.endpoints()));
             problem = "";
             respond(exchange, 200, signed);
         } catch (final SigningRefusal ex) {
@@ -104,6 +110,20 @@ final class VaultEndpoint implements HttpHandler {
             LOGGER.error("event=vault_failed action={}", action, ex);
             respond(exchange, 503, Map.of("message", problem));
         }
+    }
+
+    /** Responds that this process cannot serve a request, so that the caller turns to its next address. */
+    static void decline(final HttpExchange exchange, final String reason) throws IOException {
+        exchange.getRequestBody().readNBytes(MAX_BODY + 1);
+        respond(exchange, 503, Map.of("message", reason));
+    }
+
+    /** Responds to a vault that takes this one for its standby, which it may have been until a promotion. */
+    JsonResponse refuseCopy(final JsonRequest request) throws IOException {
+        request.body().transferTo(OutputStream.nullOutputStream());
+        return standbys.identity().supersedes(RecordIdentity.parse(request.text("record")))
+                ? JsonResponse.error(409, Standbys.TAKEN_OVER, "the standby has taken over")
+                : JsonResponse.error(409, "NOT_A_STANDBY", "this vault is active, and not a standby");
     }
 
     private void signStatement(final HttpExchange exchange, final SigningRequest request)

@@ -9,5 +9,9 @@ import io.unidatum.exchange.runtime.health.Diagnosis;
  *
  * @param sequence the last journal event that it has read.
  * @param signed the number of payments that it remembers.
+ * @param record the identity of its file.
+ * @param promoted whether it has taken over, although {@code VAULT_STANDBY} still names it as a standby.
  */
-public record VaultHealth(@JsonUnwrapped Diagnosis diagnosis, long sequence, int signed) implements DiagnosedHealth {}
+public record VaultHealth(
+        @JsonUnwrapped Diagnosis diagnosis, long sequence, int signed, String record, boolean promoted)
+        implements DiagnosedHealth {}

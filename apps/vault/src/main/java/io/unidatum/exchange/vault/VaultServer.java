@@ -4,15 +4,14 @@ import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.network.ethereum.PaymentOutcome;
-import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.HealthMetrics;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.nio.file.Files;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SystemEpochClock;
@@ -31,12 +30,13 @@ public final class VaultServer implements AutoCloseable {
     private final AgentRunner runner;
     private final Metrics metrics = new Metrics(COMPONENT);
     private final VaultEndpoint endpoint;
-    private final ScheduledExecutorService copying = Executors.newScheduledThreadPool(1, Daemons.named("vault-copy"));
+    private final Standbys standbys;
+    private final boolean isPromoted;
     private StatusServer server;
-    private volatile Diagnosis ofCopy = Diagnosis.UP;
 
-    private VaultServer(final VaultContext context, final SignedFile file) {
+    private VaultServer(final VaultContext context, final SignedFile file) throws IOException {
         this.file = file;
+        isPromoted = context.listedAs().isPresent();
         // The context's idle strategy is ignored, since the vault has no reason to spin.
         final ClientDriverContext ctx = new ClientDriverContext();
         ctx.aeronDirectoryName = context.aeronDirectoryName;
@@ -46,16 +46,10 @@ public final class VaultServer implements AutoCloseable {
                 new JournalAccess(context.members, driver.aeronDirectoryName(), context.ownHost), driver::restFor);
         vault = new Vault(
                 context.seed, context.networks, withdrawals.all(), file, PaymentOutcome::of, SystemEpochClock.INSTANCE);
-        final SignedFileReplicator copy = context.standby == null
-                ? null
-                : new SignedFileReplicator(context.file, vault, context.standby.toString(), context.secret);
-        if (copy != null) {
-            ofCopy = Diagnosis.degraded("VAULT_STANDBY has not been reached yet");
-            copying.scheduleWithFixedDelay(() -> keep(copy), 0, 1, TimeUnit.SECONDS);
-        }
+        standbys = new Standbys(file, vault, context.otherStandbys(), context.secret);
         final StatementSigner statements =
                 new StatementSigner(context.seed, context.networks, withdrawals.totals(), SystemEpochClock.INSTANCE);
-        endpoint = new VaultEndpoint(vault, statements, context.secret, withdrawals::knows, copy);
+        endpoint = new VaultEndpoint(vault, statements, context.secret, withdrawals::knows, standbys);
         runner = new AgentRunner(
                 driver.idle(),
                 error -> LOGGER.error("event=agent_error agent={}", withdrawals.roleName(), error),
@@ -73,8 +67,13 @@ public final class VaultServer implements AutoCloseable {
         final SignedFile file = SignedFile.open(context.file, System.currentTimeMillis());
         final VaultServer vault;
         try {
+            if (context.listedAs().isEmpty()) {
+                // If VAULT_STANDBY names this vault again one day, its file is out of date by then.
+                Files.deleteIfExists(file.files().promoted());
+                DurableFiles.flush(file.files().file().getParent());
+            }
             vault = new VaultServer(context, file);
-        } catch (final RuntimeException ex) {
+        } catch (final IOException | RuntimeException ex) {
             file.close();
             throw ex;
         }
@@ -89,35 +88,31 @@ public final class VaultServer implements AutoCloseable {
                 .gauge("exchange_vault_sequence", "Last event of the journal that it knows", VaultHealth::sequence)
                 .gauge("exchange_vault_signed", "Payments that it remembers", VaultHealth::signed);
         AgentRunner.startOnThread(vault.runner);
-        vault.server.handle(VaultEndpoint.PATH, vault.endpoint);
+        vault.standbys.startHeartbeats();
+        vault.server
+                .handle(VaultEndpoint.PATH, vault.endpoint)
+                .command(StandbyVault.PATH, context.secret, vault.endpoint::refuseCopy);
         return vault;
     }
 
     /** Returns the body of {@code /health}. */
     public VaultHealth health() {
-        final Diagnosis ofJournal = withdrawals.isConnected()
-                ? ofCopy
+        final Diagnosis ofCopies = standbys.diagnosis();
+        final Diagnosis ofJournal = withdrawals.isConnected() || ofCopies.status() == HealthStatus.DOWN
+                ? ofCopies
                 : Diagnosis.degraded("the vault signs nothing until a node's journal can be read");
         final String stopReason = withdrawals.stopReason();
         final String problem = stopReason.isEmpty() ? endpoint.problem() : stopReason;
         return new VaultHealth(
-                problem.isEmpty() ? ofJournal : Diagnosis.down(problem), withdrawals.sequence(), vault.size());
+                problem.isEmpty() ? ofJournal : Diagnosis.down(problem),
+                withdrawals.sequence(),
+                vault.size(),
+                file.identity().text(),
+                isPromoted);
     }
 
     @Override
     public void close() {
-        copying.shutdownNow();
-        CloseHelper.quietCloseAll(server, runner, driver, file, metrics);
-    }
-
-    private void keep(final SignedFileReplicator copy) {
-        try {
-            copy.update();
-            ofCopy = Diagnosis.UP;
-        } catch (final IOException ex) {
-            ofCopy = Diagnosis.degraded(
-                    "the vault signs nothing until VAULT_STANDBY has its record: " + ex.getMessage());
-            LOGGER.debug("event=copy_failed reason=\"{}\"", ex.getMessage());
-        }
+        CloseHelper.quietCloseAll(standbys, server, runner, driver, file, metrics);
     }
 }

@@ -112,6 +112,25 @@ class BitcoinSignerTest extends VaultHarness {
     }
 
     @Test
+    void shouldNotReplaceAPaymentWhoseChangeALaterOneSpends() throws Exception {
+        final Payment first = vault.pay(asking(5, List.of(coin(0, 5)), 1L));
+        vault.pay(asking(5, List.of(new Spent(first.ids().get(0) + ":1", 0, 3 * ONE)), 2L));
+
+        assertThatThrownBy(() -> raise(first, 50, List.of())).hasMessageContaining("a later payment spends the change");
+    }
+
+    @Test
+    void shouldNotReplaceAPaymentWhoseCoinALaterOneHasTakenOver() throws Exception {
+        final Payment first = raise(vault.pay(asking(5, List.of(coin(0, 5)), 1L)), 50, List.of(coin(1, 3)));
+        journal.remove(1L);
+        final PaymentRequest second = asking(5, List.of(coin(1, 3)), 2L);
+        second.closed = List.of(first.number());
+        vault.pay(second);
+
+        assertThatThrownBy(() -> raise(first, 90, List.of())).hasMessageContaining("has taken over coin");
+    }
+
+    @Test
     void shouldCancelAllWithdrawalsToAnAddressOrNone() throws Exception {
         request(3, "BTC", ONE, TestNetwork.bitcoinAddress(4));
         final PaymentRequest request = asking(5, List.of(), 1L);

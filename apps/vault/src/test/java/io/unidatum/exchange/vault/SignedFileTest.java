@@ -1,14 +1,18 @@
 package io.unidatum.exchange.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.Price;
+import io.unidatum.exchange.network.RecordIdentity;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,5 +48,37 @@ class SignedFileTest {
             assertThat(file.find(withdrawal)).contains(expected);
             assertThat(file.spending("c:0")).containsExactly(expected);
         }
+    }
+
+    @Test
+    void shouldKeepItsIdentityWhereEarlierVersionsDoNotRead(@TempDir final Path folder) throws IOException {
+        record EarlierHeader(long beganMs, Set<Payment.Withdrawal> unsigned) {}
+        final Path path = Files.writeString(folder.resolve("signed"), EARLIER_FORMAT);
+        final RecordIdentity identity;
+        try (SignedFile file = SignedFile.open(path, 4_000)) {
+            identity = file.identity();
+        }
+
+        try (SignedFile file = SignedFile.open(path, 5_000)) {
+            assertThat(file.identity()).isEqualTo(identity).isNotEqualTo(RecordIdentity.NONE);
+        }
+        final List<String> lines = Files.readAllLines(path);
+        assertThat(new ObjectMapper().readValue(lines.get(0), EarlierHeader.class))
+                .isEqualTo(new EarlierHeader(1_000, Set.of()));
+        assertThat(lines.subList(1, lines.size()))
+                .isEqualTo(EARLIER_FORMAT.lines().skip(1).toList());
+    }
+
+    @Test
+    void shouldHaveOneWriterUnderAnyName(@TempDir final Path folder) throws IOException {
+        final Path path = folder.resolve("signed");
+        final SignedFile first = SignedFile.open(path, 1);
+        try (first) {
+            final Path link = Files.createSymbolicLink(folder.resolve("link"), path);
+
+            assertThatThrownBy(() -> SignedFile.open(path, 2)).hasMessageContaining("another vault uses the file");
+            assertThatThrownBy(() -> SignedFile.open(link, 2)).hasMessageContaining("another vault uses the file");
+        }
+        SignedFile.open(path, 3).close();
     }
 }

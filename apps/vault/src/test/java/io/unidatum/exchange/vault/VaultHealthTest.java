@@ -33,7 +33,8 @@ class VaultHealthTest {
             cluster.bootstrap(1);
             final VaultContext active = context(cluster, "active", 0);
             active.standby = EndpointList.of("127.0.0.1:" + standbyPort);
-            final StandbyVault standby = new StandbyVault(context(cluster, "standby", standbyPort), Optional::empty);
+            final StandbyVault standby =
+                    StandbyVault.atSecondSite(context(cluster, "standby", standbyPort), Optional::empty);
             try (standby) {
                 assertThat(standbyStatus()).isEqualTo("DEGRADED");
                 try (VaultServer vault = VaultServer.launch(active)) {

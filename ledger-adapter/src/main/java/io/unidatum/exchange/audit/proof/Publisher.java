@@ -30,6 +30,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,9 +62,7 @@ final class Publisher {
         this.context = context;
         reading = new Database(source);
         writing = new Database(source, term);
-        vault = context.custody.vaultUrl == null
-                ? null
-                : new VaultClient(context.custody.vaultUrl, context.custody.vaultSecret);
+        vault = context.custody.vaultUrl == null ? null : context.custody.vault();
         decoin = context.decoinSeedFile == null
                 ? null
                 : new LocalTransferSigner(MasterSeed.load(context.decoinSeedFile));
@@ -74,22 +73,38 @@ final class Publisher {
         final Instant time = updateLiabilities();
         final List<String> unreachable = new ArrayList<>();
         final List<Reserve> reserves = onNetworks(unreachable);
-        final List<Holder> holders =
-                reserves.stream().map(Reserve::holder).distinct().toList();
+        final List<Holder> holders = signers(reserves);
         final Statement statement = statement(time);
         final Signatures signed = sign(statement, holders);
         final String text = statement.text(signed.key());
 
         final List<Map<String, Object>> shown = new ArrayList<>();
         for (final Reserve reserve : reserves) {
-            shown.add(json(reserve, signed.holders().get(holders.indexOf(reserve.holder()))));
+            final int signer = holders.indexOf(reserve.holder());
+            shown.add(json(reserve, signer < 0 ? null : signed.holders().get(signer)));
         }
         if (decoin != null) {
-            Reserve.onDecoin(reading).forEach(reserve -> shown.add(signedOnDecoin(reserve, text)));
+            final List<Reserve> wallets = Reserve.onDecoin(reading);
+            final Set<Holder> signers = Set.copyOf(signers(wallets));
+            wallets.forEach(wallet ->
+                    shown.add(signers.contains(wallet.holder()) ? signedOnDecoin(wallet, text) : json(wallet, null)));
         }
         writing.change(connection -> Sql.change(
                 connection, INSERT, statement.number(), time, statement.sequence(), text, signed.signature()));
         return new Edition(statement.number(), text, signed.signature(), liabilities, shown, unreachable);
+    }
+
+    /** Returns the first addresses of each network, which are its largest wherever it has many. */
+    private static List<Holder> signers(final List<Reserve> reserves) {
+        final Map<String, Integer> counts = new HashMap<>();
+        final List<Holder> signers = new ArrayList<>();
+        for (final Holder holder :
+                reserves.stream().map(Reserve::holder).distinct().toList()) {
+            if (counts.merge(holder.network(), 1, Integer::sum) <= Reserve.MAX_SIGNED) {
+                signers.add(holder);
+            }
+        }
+        return signers;
     }
 
     /** Rebuilds the trees if the ledger has advanced, or resumes a build that failed. Returns their time. */
@@ -186,6 +201,9 @@ final class Publisher {
         json.put("amount", reserve.amount().stripTrailingZeros().toPlainString());
         json.put("height", reserve.height());
         json.put("signature", signature);
+        if (reserve.addresses() > 1) {
+            json.put("addresses", reserve.addresses());
+        }
         return json;
     }
 }

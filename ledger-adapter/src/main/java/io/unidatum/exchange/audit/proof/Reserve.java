@@ -23,57 +23,67 @@ import java.util.List;
  * @param amount in listed units, like the liabilities, and rounded down to the exchange's decimals. A token
  *     balance can overflow a {@code long}.
  * @param height the block height of the balance.
+ * @param addresses 1, or the number of addresses whose sum this is. The holder's address is then empty.
  * @param decoinKey the key path on DeCoin; null on other networks.
  */
-record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyPath decoinKey) {
-    /** Only this many of a network's largest addresses are listed, since each needs a signature per statement. */
-    private static final int MAX_ADDRESSES = 200;
+record Reserve(Holder holder, String asset, BigDecimal amount, long height, long addresses, KeyPath decoinKey) {
+    /** Only this many of a network's largest addresses sign, since each needs a signature per statement. */
+    static final int MAX_SIGNED = 200;
+
+    /** This bounds the size of a public response. All smaller addresses are stated as one sum. */
+    static final int MAX_LISTED = 5_000;
+
+    /** Lists the rows of a query for {@code address, units, height, key}, largest first, and sums those at the end. */
+    private static final String LISTED = """
+            SELECT CASE count(*) WHEN 1 THEN min(address) ELSE '' END, sum(units), min(height), count(*), min(key)
+            FROM (SELECT *, row_number() OVER (ORDER BY units DESC, address) AS rank FROM (%%s) held) ranked
+            GROUP BY least(rank, %d) ORDER BY min(rank)""".formatted(MAX_LISTED + 1);
 
     /** Settlement records a block in parts, so the transfers of one above {@code node_height} are taken back. */
     private static final String WALLETS = """
             WITH later AS MATERIALIZED (SELECT sender_wallet, recipient_wallet, amount, network_fee
               FROM settlement_transfers WHERE state = 'confirmed' AND chain = (SELECT chain FROM settlement_control)
                 AND block_height > (SELECT node_height FROM settlement_control))
-            SELECT address, confirmed - coalesce(moved, 0), node_height, key_path
+            SELECT address, confirmed - coalesce(moved, 0) AS units, node_height AS height, key_path AS key
             FROM settlement_wallets CROSS JOIN settlement_control LEFT JOIN (
               SELECT wallet_id, sum(amount)::bigint AS moved FROM (
                 SELECT recipient_wallet AS wallet_id, amount FROM later
                 UNION ALL SELECT sender_wallet, -amount - network_fee FROM later) sides
               GROUP BY wallet_id) changes USING (wallet_id)
-            WHERE confirmed > coalesce(moved, 0) ORDER BY 2 DESC, address LIMIT ?""";
+            WHERE confirmed > coalesce(moved, 0)""";
 
     private static final String HEIGHT = "SELECT next_height - 1 FROM network_scans WHERE network = ?";
     private static final String COINS = """
-            SELECT address, account_id, sum(units), next_height - 1
+            SELECT address, sum(units) AS units, next_height - 1 AS height, account_id AS key
             FROM network_coins JOIN network_scans USING (network)
-            WHERE network = ? AND spent_height IS NULL GROUP BY 1, 2, 4 ORDER BY 3 DESC, 1 LIMIT ?""";
+            WHERE network = ? AND spent_height IS NULL GROUP BY 1, 3, 4""";
 
     static List<Reserve> onDecoin(final Database database) throws SQLException {
         return database.transact(connection -> Sql.list(
                 connection,
-                WALLETS,
+                LISTED.formatted(WALLETS),
                 row -> new Reserve(
                         new Holder("decoin", row.getString(1), false, 0),
                         "DEC",
                         Decimal8.toBigDecimal(row.getLong(2)),
                         row.getLong(3),
-                        KeyPath.parse(row.getString(4))),
-                MAX_ADDRESSES));
+                        row.getLong(4),
+                        KeyPath.parse(row.getString(5)))));
     }
 
     /** Reads the reserves on Bitcoin. Deposit addresses are included, because Bitcoin deposits are not swept. */
     static List<Reserve> onBitcoin(final NetworkSettings network, final Database database) throws SQLException {
         return database.transact(connection -> Sql.list(
                 connection,
-                COINS,
+                LISTED.formatted(COINS),
                 row -> new Reserve(
-                        new Holder(network.name(), row.getString(1), row.getInt(2) > 0, Math.max(0, row.getInt(2))),
+                        new Holder(network.name(), row.getString(1), row.getInt(5) > 0, Math.max(0, row.getInt(5))),
                         network.coin().asset(),
-                        listed(network.coin(), BigInteger.valueOf(row.getLong(3))),
+                        listed(network.coin(), BigInteger.valueOf(row.getLong(2))),
+                        row.getLong(3),
                         row.getLong(4),
                         null),
-                network.name(),
-                MAX_ADDRESSES));
+                network.name()));
     }
 
     /** Reads only the hot wallets and the cold address, since deposits are swept into them. */
@@ -91,7 +101,7 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, KeyP
             for (final NetworkAsset asset : network.assets()) {
                 final BigDecimal amount = listed(asset, node.balance(holder.address(), asset, height));
                 if (amount.signum() > 0) {
-                    reserves.add(new Reserve(holder, asset.asset(), amount, height, null));
+                    reserves.add(new Reserve(holder, asset.asset(), amount, height, 1, null));
                 }
             }
         }

@@ -60,6 +60,8 @@ final class NetworkCheck {
 
     private void check(final String asset, final Run run) throws SQLException, InterruptedException {
         final Report report = run.report();
+        scope.read(connection -> UndonePaymentCheck.differences(connection, asset))
+                .forEach(report::add);
         final List<NetworkAsset> listed =
                 listings.get(asset).stream().map(Listing::asset).toList();
         final Optional<String> mismatch = scope.read(connection -> AssetScales.mismatch(connection, listed));

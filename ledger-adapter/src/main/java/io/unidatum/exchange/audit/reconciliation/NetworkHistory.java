@@ -24,14 +24,18 @@ record NetworkHistory(RunScope scope, String network, String asset) implements S
               (SELECT block_height FROM network_deposits WHERE network = ? AND block_height > ?
                 ORDER BY block_height OFFSET ? LIMIT 1))""";
 
-    /** An outflow counts only if the ledger has a withdrawal that accounts for it. */
+    /**
+     * An outflow counts only if the ledger has a withdrawal that accounts for it. After a reorg, the chain may have
+     * another version of the payment than the one that has completed the withdrawal.
+     */
     private static final String SUMS = """
             SELECT ?::bigint AS block_height, f.*, d.* FROM
               (SELECT coalesce(sum(at_addresses), 0) AS at_addresses, coalesce(sum(reserve), 0) AS reserve,
                   coalesce(sum(cost), 0) AS cost,
                   coalesce(sum((SELECT sum(w.amount) FROM withdrawals w JOIN assets a USING (asset_id)
-                    WHERE w.state = 2 AND encode(w.transaction_id, 'hex') = right(n.transaction_id, 64)
-                      AND a.name = n.asset)) FILTER (WHERE paid > 0), 0) AS withdrawn
+                    WHERE w.state = 2 AND a.name = n.asset AND encode(w.transaction_id, 'hex') = ANY (ARRAY(
+                      SELECT right(n.transaction_id, 64) UNION SELECT right(unnest(p.transaction_ids), 64)
+                      FROM network_payouts p WHERE p.transaction_ids @> ARRAY[n.transaction_id])))) FILTER (WHERE paid > 0), 0) AS withdrawn
                 FROM network_flows n WHERE network = ? AND asset = ? AND block_height > ? AND block_height <= ?) f,
               (SELECT coalesce(sum(units - missing_units), 0) AS deposited, coalesce(sum(missing_units), 0) AS missing,
                   coalesce(sum(units - missing_units) FILTER (WHERE state = 'credited'

@@ -2,10 +2,9 @@ package io.unidatum.exchange.decoin.gate;
 
 import io.unidatum.exchange.decoin.node.NodeResponses;
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.ExclusiveFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +33,7 @@ final class GateRecords implements AutoCloseable {
     private final int maxIds;
     private final Map<String, Posted> ids = new LinkedHashMap<>();
     private final Object syncing = new Object();
-    private FileChannel lockFile;
-    private FileLock lock;
+    private ExclusiveFile lock;
     private FileChannel channel;
     private long token;
     private long horizon = -1;
@@ -70,7 +68,7 @@ final class GateRecords implements AutoCloseable {
     static GateRecords open(final Path file, final int maxIds) throws IOException {
         final GateRecords records = new GateRecords(file.toAbsolutePath(), maxIds);
         Files.createDirectories(records.file.getParent());
-        records.lockFile();
+        records.lock = ExclusiveFile.lock(records.file, "gate");
         try {
             records.read();
             records.rewrite();
@@ -144,7 +142,7 @@ final class GateRecords implements AutoCloseable {
                 channel.close();
             }
         } finally {
-            lockFile.close();
+            lock.close();
         }
     }
 
@@ -218,20 +216,6 @@ final class GateRecords implements AutoCloseable {
                 throw ex;
             }
             synced = upTo;
-        }
-    }
-
-    private void lockFile() throws IOException {
-        final Path path = file.resolveSibling(file.getFileName() + ".lock");
-        lockFile = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            lock = lockFile.tryLock();
-        } catch (final OverlappingFileLockException ex) {
-            lock = null;
-        }
-        if (lock == null) {
-            lockFile.close();
-            throw new IOException("another gate uses the file " + file);
         }
     }
 

@@ -22,8 +22,10 @@ import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.vault.TestVault;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -159,7 +161,7 @@ class PublisherTest {
                     """.formatted(wallet, deposit, cold));
             try (TestVault vault = new TestVault(TestNetwork.SEED, bitcoin, folder.resolve("signed"))) {
                 context.custody.networks = List.of(TestNetwork.settings(List.of(url), TestNetwork.PAYING), bitcoin);
-                context.custody.vaultUrl = vault.url();
+                context.custody.vaultUrl = UrlList.of(vault.url());
                 context.custody.vaultSecret = TestVault.SECRET;
 
                 final Edition edition = new Publisher(context, source, Term.unfenced()).publish();
@@ -176,6 +178,41 @@ class PublisherTest {
                                 tuple(deposit, "0.00000011", 10L, true),
                                 tuple(cold, "0.00000007", 10L, false));
             }
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldCountEveryAddressButSignOnlyForTheLargest(@TempDir final Path folder) throws Exception {
+        final NetworkSettings bitcoin = TestNetwork.bitcoin(URI.create("http://127.0.0.1:1"), "");
+        final Addresses own = new Addresses(bitcoin);
+        final int addresses = Reserve.MAX_LISTED + 30;
+        execute("""
+                INSERT INTO network_scans VALUES ('bitcoin', '', 11);
+                INSERT INTO network_coins SELECT 'bitcoin', n || ':0',
+                  CASE n WHEN 200 THEN '%s' WHEN 201 THEN '%s' ELSE 'address ' || n END, n, 100000000 - n, false, 1
+                FROM generate_series(1, %d) n""".formatted(own.deposit(200), own.deposit(201), addresses));
+        try (TestVault vault = new TestVault(TestNetwork.SEED, bitcoin, folder.resolve("signed"))) {
+            context.custody.networks = List.of(bitcoin);
+            context.custody.vaultUrl = UrlList.of(vault.url());
+            context.custody.vaultSecret = TestVault.SECRET;
+
+            final List<Map<String, Object>> reserves =
+                    new Publisher(context, source, Term.unfenced()).publish().reserves();
+
+            assertThat(reserves.stream()
+                            .map(each -> new BigDecimal((String) each.get("amount")))
+                            .reduce(BigDecimal::add))
+                    .hasValueSatisfying(sum -> assertThat(sum.movePointRight(8).longValueExact())
+                            .isEqualTo(100_000_000L * addresses - (long) addresses * (addresses + 1) / 2));
+            assertThat(reserves).hasSize(Reserve.MAX_LISTED + 1);
+            assertThat(reserves.get(199).get("signature")).isNotNull();
+            assertThat(reserves.get(200))
+                    .containsEntry("address", own.deposit(201))
+                    .containsEntry("signature", null);
+            assertThat(reserves.get(Reserve.MAX_LISTED))
+                    .containsEntry("address", "")
+                    .containsEntry("addresses", 30L);
         }
     }
 

@@ -50,10 +50,6 @@ public record Block(
 
     /** Whether the transaction transferred the asset to the address. A successful status alone does not prove that. */
     public boolean pays(final String transaction, final String address, final String asset) {
-        return changes.stream()
-                .anyMatch(change -> change.transaction().equals(transaction)
-                        && change.address().equals(address)
-                        && change.asset().equals(asset)
-                        && change.units().signum() > 0);
+        return changes.stream().anyMatch(change -> change.pays(transaction, address, asset));
     }
 }

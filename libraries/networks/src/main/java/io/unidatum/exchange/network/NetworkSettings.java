@@ -76,6 +76,8 @@ public record NetworkSettings(
     private static final BigDecimal FEES_IN_RESERVE = BigDecimal.valueOf(4);
     private static final int REPLACE_AFTER_S = 60;
     private static final int BITCOIN_REPLACE_AFTER_S = 3_600;
+    private static final int WATCHED_BLOCKS = 1_000;
+    private static final int BITCOIN_WATCHED_BLOCKS = Confirmations.COINBASE_MATURITY;
     private static final int MAX_REQUESTS_PER_SECOND = 10_000;
 
     /**
@@ -200,6 +202,11 @@ public record NetworkSettings(
     /** Returns the asset's confirmation rule, or the network's default. */
     public Confirmations confirmations(final NetworkAsset asset) {
         return asset.confirmations() == null ? confirmations : asset.confirmations();
+    }
+
+    /** Returns the number of blocks for which a reorg can reopen a payment. */
+    public int watchedBlocks() {
+        return isBitcoin() ? BITCOIN_WATCHED_BLOCKS : WATCHED_BLOCKS;
     }
 
     /** Whether any confirmation tier requires a finalized block. */

@@ -42,8 +42,11 @@ public record RpcError(int code, String message, String data) implements Seriali
             "processing could not be completed due to an exception");
 
     /** A btcd without an index asks for one if the transaction is not in its mempool. */
-    private static final Pattern NO_SUCH_TRANSACTION =
-            anyOf("no such mempool", "no information available about transaction", "transaction index must be enabled");
+    private static final Pattern NO_SUCH_TRANSACTION = anyOf(
+            "no such mempool",
+            "transaction not in mempool",
+            "no information available about transaction",
+            "transaction index must be enabled");
 
     private static final Pattern ALREADY_KNOWN =
             anyOf("already.?(known|imported|have|in.mempool)", "\\bknown transaction");
@@ -73,6 +76,7 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Pattern BAD_SIGNATURE = anyOf("script-verify-flag", "failed to validate input");
     private static final Pattern NOT_SERVED =
             anyOf("pruned", "historical state", "fee estimation disabled", "not enough blocks have been observed");
+    private static final Pattern UNIMPLEMENTED = anyOf("command unimplemented");
     private static final Pattern INTERNAL_ERROR = anyOf("internal (server )?error");
     private static final Pattern NOT_READY = anyOf(
             "(header|block).* not found",
@@ -83,6 +87,7 @@ public record RpcError(int code, String message, String data) implements Seriali
             "deadline",
             "try again",
             "busy",
+            "already in progress",
             "overloaded",
             "unavailable",
             "connection",
@@ -117,7 +122,7 @@ public record RpcError(int code, String message, String data) implements Seriali
                 || BROADCASTS.contains(method) && rejection().isPresent()) {
             return Optional.of(ReplyClass.DEFINITE);
         }
-        if (code == NO_SUCH_METHOD || isSizeLimit() || says(NOT_SERVED) || says(BAD_SIGNATURE)) {
+        if (isUnknownMethod() || isSizeLimit() || says(NOT_SERVED) || says(BAD_SIGNATURE)) {
             return Optional.of(ReplyClass.PERMANENT);
         }
         // A filter may hide behind an internal error, and a transaction that it rejects must not be resent for ever.
@@ -142,6 +147,11 @@ public record RpcError(int code, String message, String data) implements Seriali
             return Optional.of(Outcome.CONFLICTING);
         }
         return says(UNFUNDED) ? Optional.of(Outcome.UNFUNDED) : Optional.empty();
+    }
+
+    /** Whether the node does not serve the method at all. */
+    public boolean isUnknownMethod() {
+        return code == NO_SUCH_METHOD || says(UNIMPLEMENTED);
     }
 
     /** Whether the error reports a rate limit. The code must match, since a contract can revert with any message. */

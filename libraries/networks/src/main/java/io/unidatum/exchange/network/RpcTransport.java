@@ -15,14 +15,13 @@ import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import io.unidatum.exchange.runtime.http.ResponseTooLargeException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +116,7 @@ final class RpcTransport {
         }
     }
 
-    private HttpRequest request(final List<RpcCall> calls) {
+    private HttpRequest request(final List<RpcCall> calls) throws NodeException {
         final ArrayNode batch = MAPPER.createArrayNode();
         for (final RpcCall call : calls) {
             batch.addObject()
@@ -131,10 +130,7 @@ final class RpcTransport {
                 .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
-        if (url.getUserInfo() != null) {
-            final byte[] credentials = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
-            post.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
-        }
+        NodeCredentials.header(url).ifPresent(value -> post.header("Authorization", value));
         return post.build();
     }
 
@@ -161,7 +157,7 @@ final class RpcTransport {
         } catch (final StreamConstraintsException ex) {
             throw failure(responses + " and a value that is too large", Kind.TOO_LARGE);
         } catch (final JsonProcessingException ex) {
-            throw failure(responses + " and a body that is not JSON: is this its address?", unexpected);
+            throw failure(responses + cause(status, " and a body that is not JSON: is this its address?"), unexpected);
         }
         if (envelopes.values().stream()
                 .anyMatch(each -> each.error() != null && each.error().isRateLimit())) {
@@ -172,11 +168,24 @@ final class RpcTransport {
         for (final RpcCall call : calls) {
             final Envelope<T> envelope = envelopes.get(replies.size() + 1);
             if (envelope == null || envelope.error() == null && (status != OK || envelope.result() == null)) {
-                throw failure(responses + " and no result", unexpected);
+                throw failure(responses + cause(status, " and no result"), unexpected);
             }
             replies.add(reply(call, envelope, calls.size() > 1));
         }
         return replies;
+    }
+
+    /** Explains a response that contains no JSON-RPC reply, by the statuses with which Bitcoin nodes and proxies refuse. */
+    private static String cause(final int status, final String otherwise) {
+        return switch (status) {
+            case HttpURLConnection.HTTP_UNAUTHORIZED ->
+                ": it refuses the credentials. A cookie changes with each start of the node, so name its file with #cookie=PATH";
+            case HttpURLConnection.HTTP_FORBIDDEN ->
+                ": it forbids this method or this host. On a Bitcoin node, check rpcwhitelist and rpcallowip";
+            case HttpURLConnection.HTTP_UNAVAILABLE ->
+                ": it is overloaded or stopping. On a Bitcoin node, raise rpcworkqueue if this persists";
+            default -> otherwise;
+        };
     }
 
     /** Classifies a response that contains no JSON-RPC reply. */

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +54,37 @@ class JsonRpcTest {
         answer(200, "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":null,\"result\":{\"height\":7}}");
         assertThat(node().call("getinfo").path("height").asInt()).isEqualTo(7);
         assertThat(authorization).isEqualTo("Basic dXNlcjpzZWNyZXQ=");
+    }
+
+    @Test
+    void shouldReadACookieFileForEveryRequest(@TempDir final Path folder) throws IOException {
+        answer(200, "{\"id\":1,\"result\":7}");
+        final Path cookie = folder.resolve("my .cookie");
+        final JsonRpc node =
+                new JsonRpc(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/path-key#cookie="
+                        + cookie.toString().replace(" ", "%20")));
+        assertThatThrownBy(() -> node.call("getinfo")).hasMessageContaining("there is no cookie file");
+        Files.writeString(cookie, "some secret\nof another program");
+        assertThatThrownBy(() -> node.call("getinfo"))
+                .hasMessageContaining("is not a cookie file")
+                .hasMessageNotContaining("secret");
+
+        for (final String credentials : List.of("__cookie__:first", "__cookie__:second")) {
+            Files.writeString(cookie, credentials);
+            node.call("getinfo");
+            assertThat(new String(
+                            Base64.getDecoder().decode(authorization.substring("Basic ".length())),
+                            StandardCharsets.UTF_8))
+                    .isEqualTo(credentials);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401,'',refuses the credentials", "403,'',rpcwhitelist", "503,Work queue depth exceeded,rpcworkqueue"})
+    @Slow
+    void shouldExplainTheRefusalsOfABitcoinNode(final int status, final String body, final String advice) {
+        answer(status, body);
+        assertRefused(advice);
     }
 
     @Test

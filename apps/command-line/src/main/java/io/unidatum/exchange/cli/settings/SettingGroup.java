@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.SettingField;
-import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -71,7 +70,7 @@ public abstract class SettingGroup {
                 .initialValue(setting.get())
                 .getter(reader)
                 .setter(reader);
-        if (setting.type() == URI.class) {
+        if (setting.isUrl()) {
             // Hide the default value, because the help would otherwise print the configured URL with its credentials.
             option.showDefaultValue(Visibility.NEVER);
             if (setting.defaultText() != null) {

@@ -78,21 +78,29 @@ public final class VaultCommand extends ClusterCommand implements ProcessCommand
         ctx.file = data.resolve(ctx.file);
         network.fill(ctx, cluster, data, "vault");
         ctx.secret = secret.secret(data);
-        final Serving.Launch launch = serving -> VaultServer.launch(ctx);
-        final boolean isStandby = firstSite.isSet() && !Files.exists(ctx.file);
-        return Serving.until(
-                "vault",
-                data,
-                () -> site.lease(cluster, data, "vault"),
-                isStandby ? serving -> standBy(serving, ctx, launch) : launch);
+        if (firstSite.isSet() && ctx.listedAs().isPresent()) {
+            throw new UserError(
+                    "VAULT_STANDBY names this vault, but STANDBY_OF makes it the second site's: remove one");
+        }
+        return Serving.until("vault", data, () -> site.lease(cluster, data, "vault"), serving -> launch(serving, ctx));
     }
 
-    private static AutoCloseable standBy(final Serving serving, final VaultContext ctx, final Serving.Launch then)
-            throws IOException {
-        final JsonClient client = new JsonClient(Duration.ofSeconds(1));
-        final StandbyVault standby = new StandbyVault(
-                ctx, () -> TakeOver.fetchComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
-        return new StandbyHandover(serving, standby, standby.released(), then);
+    private AutoCloseable launch(final Serving serving, final VaultContext ctx) throws IOException {
+        final StandbyVault standby;
+        if (ctx.standsBy()) {
+            standby = StandbyVault.atSameSite(ctx);
+        } else if (firstSite.isSet() && !Files.exists(ctx.file)) {
+            final JsonClient client = new JsonClient(Duration.ofSeconds(1));
+            standby = StandbyVault.atSecondSite(
+                    ctx, () -> TakeOver.fetchComplete(client, ctx.members).map(TakeOver::firstSiteEnd));
+        } else if (ctx.hasOnlyACopy()) {
+            throw new UserError(
+                    "there is no VAULT_FILE, but a standby's copy beside it. Name this vault in VAULT_STANDBY,"
+                            + " or move the copy away: see 'exchange manual networks#losing-the-vault'");
+        } else {
+            return VaultServer.launch(ctx);
+        }
+        return new StandbyHandover(serving, standby, standby.released(), promoted -> VaultServer.launch(ctx));
     }
 
     private void print(final String networks, final NetworkKeys keys) {

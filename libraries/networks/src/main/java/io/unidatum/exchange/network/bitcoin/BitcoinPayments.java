@@ -9,6 +9,8 @@ import io.unidatum.exchange.network.NodeException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -58,10 +60,49 @@ public final class BitcoinPayments {
                 rate(estimate), rate(optional(node, "getmempoolinfo").path("mempoolminfee")));
     }
 
+    /** Returns the highest price that any node demands for replacing a version of a payment. */
+    public ReplacementCost replacementCost(final List<String> ids) throws NodeException {
+        return Collections.max(
+                AsyncRequest.each(nodes, node -> replacementCost(node, ids)),
+                Comparator.comparingLong(ReplacementCost::displacedFees));
+    }
+
+    private static ReplacementCost replacementCost(final JsonRpc node, final List<String> ids) throws NodeException {
+        for (int i = ids.size() - 1; i >= 0; i--) {
+            final JsonNode entry;
+            try {
+                entry = node.call("getmempoolentry", ids.get(i));
+            } catch (final NodeException ex) {
+                if (ex.isDefinite()) {
+                    continue;
+                }
+                // The method may be missing or forbidden. The payment's price then rises in the usual steps.
+                return ReplacementCost.NONE;
+            }
+            final BigDecimal fees = entry.at("/fees/descendant").decimalValue();
+            return new ReplacementCost(
+                    fees.max(BigDecimal.ZERO)
+                            .min(BigDecimal.TEN)
+                            .movePointRight(DECIMALS)
+                            .longValue(),
+                    Math.max(1, rate(optional(node, "getmempoolinfo").path("incrementalrelayfee"))));
+        }
+        return ReplacementCost.NONE;
+    }
+
     /** Returns a coin's value in satoshis at the tip; 0 if it is not an unspent output of the address. */
     public long worth(final String coin, final String address) throws NodeException {
+        return worth(coin, address, false);
+    }
+
+    /** As {@link #worth}, but also 0 if a transaction in the mempool spends the coin. */
+    public long spendable(final String coin, final String address) throws NodeException {
+        return worth(coin, address, true);
+    }
+
+    private long worth(final String coin, final String address, final boolean withMempool) throws NodeException {
         final String[] parts = coin.split(":");
-        final JsonNode output = nodes.get(0).call("gettxout", parts[0], Integer.parseInt(parts[1]), false);
+        final JsonNode output = nodes.get(0).call("gettxout", parts[0], Integer.parseInt(parts[1]), withMempool);
         final String script = output.at("/scriptPubKey/hex").asText();
         return BitcoinAddress.script(address, chain)
                         .map(HexFormat.of()::formatHex)

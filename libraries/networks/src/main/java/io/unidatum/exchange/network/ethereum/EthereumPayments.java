@@ -53,6 +53,12 @@ public final class EthereumPayments {
         return balances.at(address, asset, height);
     }
 
+    /** Returns the first nonce of an address that no transaction in a block or in the node's mempool uses. */
+    public long pendingNonce(final String address) throws NodeException {
+        return Quantity.readLong(
+                node.call("eth_getTransactionCount", address, "pending").asText());
+    }
+
     /** Returns an address's next nonce after a recent block. */
     public long nonce(final String address, final long height) throws NodeException {
         return Quantity.readLong(node.call("eth_getTransactionCount", address, Quantity.of(height))

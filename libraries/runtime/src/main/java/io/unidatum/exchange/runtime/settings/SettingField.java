@@ -25,8 +25,17 @@ public final class SettingField {
     private static final Map<String, ChronoUnit> UNITS = Map.of(
             "MS", ChronoUnit.MILLIS, "S", ChronoUnit.SECONDS, "MINUTES", ChronoUnit.MINUTES, "HOURS", ChronoUnit.HOURS);
 
-    private static final Map<Class<?>, String> TYPE_LABELS =
-            Map.of(boolean.class, "BOOLEAN", Path.class, "PATH", URI.class, "URL", EndpointList.class, "HOST:PORT");
+    private static final Map<Class<?>, String> TYPE_LABELS = Map.of(
+            boolean.class,
+            "BOOLEAN",
+            Path.class,
+            "PATH",
+            URI.class,
+            "URL",
+            UrlList.class,
+            "URL",
+            EndpointList.class,
+            "HOST:PORT");
 
     /** Default descriptions of the valid values, by field type. */
     private static final Map<Class<?>, String> ALLOWED = Map.of(
@@ -36,6 +45,8 @@ public final class SettingField {
             "a path",
             URI.class,
             "an address such as http://HOST:PORT",
+            UrlList.class,
+            "an address such as http://HOST:PORT, or several, separated by commas",
             EndpointList.class,
             "HOST:PORT, or several, separated by commas",
             Secret.class,
@@ -112,12 +123,17 @@ public final class SettingField {
         return text(get());
     }
 
+    /** Whether the value is one or more URLs, which may contain credentials. */
+    public boolean isUrl() {
+        return type == URI.class || type == UrlList.class;
+    }
+
     /** Redacts possible secrets in a value, including a URL with a password that was given instead of a host. */
     public String printable(final String text) {
         if (type == Secret.class) {
             return new Secret(text).toString();
         }
-        return type == URI.class || text.matches("(?s)[^=]*:.*@.*") ? Secret.hideIn(text) : text;
+        return isUrl() || text.matches("(?s)[^=]*:.*@.*") ? Secret.hideIn(text) : text;
     }
 
     /** The value's placeholder in help text. */
@@ -195,6 +211,10 @@ public final class SettingField {
                     : setting.form().parse(text);
         } else if (type == URI.class) {
             return Arrays.asList(setting.words()).contains(text) ? URI.create(text) : address(text);
+        } else if (type == UrlList.class) {
+            return new UrlList(Arrays.stream(text.split(" *, *", -1))
+                    .map(SettingField::address)
+                    .toList());
         } else if (type == Path.class) {
             return path(text);
         }

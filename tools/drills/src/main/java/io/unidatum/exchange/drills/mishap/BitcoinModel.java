@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * Imitates a Bitcoin Core on regtest without a transaction index. It keeps coins and a mempool, and refuses double
- * spends, but checks no signatures. It never replaces a transaction in its pool, as if every recipient had sped its
+ * spends and unconfirmed inputs, but checks no signatures. It never replaces a transaction in its pool, as if every recipient had sped its
  * payment up with a child that a replacement would have to outbid too. Thread safe.
  */
 final class BitcoinModel implements Responder {
@@ -38,6 +38,10 @@ final class BitcoinModel implements Responder {
     private final List<String> hashes = new ArrayList<>(List.of(GENESIS));
     private final Map<String, String> blocks = new HashMap<>();
     private final Map<String, Coin> unspent = new HashMap<>();
+
+    /** The unspent coins after each block, by height. */
+    private final List<Map<String, Coin>> history = new ArrayList<>(List.of(Map.of()));
+
     private final Map<String, BitcoinTransaction> pool = new LinkedHashMap<>();
     private long feeRate = 1;
     private long deposits;
@@ -63,7 +67,7 @@ final class BitcoinModel implements Responder {
     synchronized void mine() {
         final HexFormat hex = HexFormat.of();
         final String parent = BitcoinTransaction.reversed(hex.parseHex(hashes.get(height())));
-        final String header = "02000000" + parent + "00".repeat(44);
+        final String header = "02000000" + parent + "00".repeat(40) + hex.toHexDigits(blocks.size());
         final StringBuilder block = new StringBuilder(header).append(hex.toHexDigits((byte) pool.size()));
         for (final BitcoinTransaction transaction : pool.values()) {
             block.append(transaction.raw());
@@ -77,6 +81,20 @@ final class BitcoinModel implements Responder {
         pool.clear();
         hashes.add(BitcoinTransaction.hash(header));
         blocks.put(hashes.get(height()), block.toString());
+        history.add(Map.copyOf(unspent));
+    }
+
+    /** Replaces all blocks after a height with a longer run of empty ones, and empties the pool. */
+    synchronized void replaceBlocksAfter(final int fork) {
+        final int replaced = height() - fork;
+        hashes.subList(fork + 1, hashes.size()).clear();
+        history.subList(fork + 1, history.size()).clear();
+        unspent.clear();
+        unspent.putAll(history.get(fork));
+        pool.clear();
+        for (int i = 0; i <= replaced; i++) {
+            mine();
+        }
     }
 
     /** The sum of an address's confirmed coins. */
@@ -180,7 +198,7 @@ final class BitcoinModel implements Responder {
         return ids;
     }
 
-    private int height() {
+    synchronized int height() {
         return hashes.size() - 1;
     }
 }

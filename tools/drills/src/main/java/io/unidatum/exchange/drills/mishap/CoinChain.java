@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A {@link BitcoinModel}, which the exchange reaches through a proxy. */
-final class CoinChain implements Chain {
+final class CoinChain implements ReorgChain {
     /** Reconciliation compares coins only once the newest block has been read, so blocks must not come too fast. */
     private static final int TICKS_PER_BLOCK = 4;
 
@@ -63,6 +63,16 @@ final class CoinChain implements Chain {
         if (isMining && ++ticks % TICKS_PER_BLOCK == 0) {
             node.mine();
         }
+    }
+
+    @Override
+    public long height() {
+        return node.height();
+    }
+
+    @Override
+    public void replaceBlocksAfter(final long height) {
+        node.replaceBlocksAfter((int) height);
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** An anvil node of its own, which mines each transaction at once. The exchange reaches it through a proxy. */
-final class EvmChain implements Chain {
+final class EvmChain implements ReorgChain {
     static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
     private static final long FIRST_CHAIN_ID = 31_400;
@@ -85,11 +85,22 @@ final class EvmChain implements Chain {
     }
 
     @Override
-    public void tick() throws IOException {
+    public synchronized void tick() throws IOException {
         if (baseFee != null) {
             node.call("anvil_setNextBlockBaseFeePerGas", "0x" + baseFee.toString(16));
         }
         node.mine(1);
+    }
+
+    @Override
+    public long height() throws IOException {
+        return Long.decode(node.call("eth_blockNumber").asText());
+    }
+
+    @Override
+    public synchronized void replaceBlocksAfter(final long height) throws IOException {
+        node.call("anvil_reorg", height() - height, List.of());
+        node.call("anvil_dropAllTransactions");
     }
 
     @Override

@@ -32,6 +32,8 @@ public final class Mishaps implements AutoCloseable {
         all.put("false-dust", FalseDust::new);
         all.put("system-transfers", SystemTransfers::new);
         all.put("millisecond-timestamp", MillisecondTimestamp::new);
+        all.put("deep-reorg", stage -> new DeepReorg(stage, new EvmChain(stage, stage.coin())));
+        all.put("deep-bitcoin-reorg", stage -> new DeepReorg(stage, new CoinChain(stage)));
         return all;
     }
 

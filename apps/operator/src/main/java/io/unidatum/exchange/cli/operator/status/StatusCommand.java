@@ -104,7 +104,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         out.println();
         final String reason = summary.reason().isEmpty() ? String.join(", ", problems) : summary.reason();
         out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
-                + (reason.isEmpty() ? "." : ": " + reason + "."));
+                + (reason.isEmpty() ? "." : ": " + StatusLines.oneLine(reason) + "."));
         return overall.equals("healthy") ? 0 : 1;
     }
 
@@ -149,7 +149,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
                 LINE,
                 name,
                 pid,
-                component.status().isEmpty() ? "running" : component.status(),
+                component.status().isEmpty() ? own.map(silent -> "DOWN").orElse("running") : component.status(),
                 StatusLines.of(component) + own.map(StatusLines::causes).orElse(""));
         // The first gateway's health is the verdict to which the problems are added.
         return own.filter(response -> !name.equals(ProcessNames.GATEWAY) || component.isStarved())
@@ -203,7 +203,9 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
             case ProcessNames.GATEWAY, ProcessNames.MARKET_DATA, ProcessNames.LEDGER -> true;
             case ProcessNames.ACCOUNTS ->
                 gateway.accounts().contains(network.connectHost() + ":" + accounts.get().port);
-            case ProcessNames.VAULT -> isOwn(ledger.custody.vaultUrl, vault.get().port);
+            case ProcessNames.VAULT ->
+                ledger.custody.vaultUrl != null
+                        && ledger.custody.vaultUrl.all().stream().anyMatch(url -> isOwn(url, vault.get().port));
             case ProcessNames.GATE -> isOwn(ledger.settlement.gateUrl, gate.get().port);
             default -> false;
         };

@@ -1,0 +1,65 @@
+package io.unidatum.exchange.custody;
+
+import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.network.NodeException;
+import io.unidatum.exchange.network.Payment;
+import io.unidatum.exchange.network.PaymentRequest;
+import io.unidatum.exchange.network.RecordIdentity;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Calls the vault, and stores in {@code vault_record} who has signed before the signature is used. A lost vault cannot
+ * say whether it has run without its standby, so {@link VaultPromotion} asks that row. The row also keeps the signatures
+ * of a replaced vault from being used. Not thread safe.
+ */
+final class ActiveVault {
+    private static final String STORE = """
+            INSERT INTO vault_record AS v (record_id, epoch, standbys) VALUES (?, ?, ?)
+            ON CONFLICT (is_only_row) DO UPDATE
+              SET record_id = excluded.record_id, epoch = excluded.epoch, standbys = excluded.standbys
+            WHERE v.record_id <> excluded.record_id OR v.epoch <= excluded.epoch""";
+
+    private final Database database;
+    private final VaultClient client;
+    private List<Object> stored = List.of();
+
+    ActiveVault(final Database database, final VaultClient client) {
+        this.database = database;
+        this.client = client;
+    }
+
+    /** Executes an action that signs or releases something. */
+    <T> List<T> call(final String action, final PaymentRequest request, final Class<T> type)
+            throws SQLException, NodeException {
+        final VaultClient.Response<T> response = client.send(action, request, type);
+        store(response);
+        return response.results();
+    }
+
+    /** Lists payments. This happens in every round, so the row is written only if the signer has changed. */
+    List<Payment> list(final PaymentRequest request) throws SQLException, NodeException {
+        final VaultClient.Response<Payment> response = client.send("payments", request, Payment.class);
+        if (!stored.equals(signer(response))) {
+            store(response);
+        }
+        return response.results();
+    }
+
+    private void store(final VaultClient.Response<?> response) throws SQLException, NodeException {
+        final RecordIdentity record = response.record();
+        final String[] standbys = response.standbys().toArray(String[]::new);
+        if (database.transact(connection -> Sql.change(connection, STORE, record.id(), record.epoch(), standbys))
+                == 0) {
+            client.admit(record.next());
+            throw new NodeException("the vault that answers has been replaced by its standby: list that in VAULT_URL,"
+                    + " or run 'exchange promote-vault' again");
+        }
+        stored = signer(response);
+    }
+
+    private static List<Object> signer(final VaultClient.Response<?> response) {
+        return List.of(response.record(), response.standbys());
+    }
+}
