@@ -21,13 +21,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Imitates a Bitcoin Core on regtest without a transaction index. It keeps coins and a mempool, and refuses double
+ * Imitates a Bitcoin Core without a transaction index. It keeps coins and a mempool, and refuses double
  * spends and unconfirmed inputs, but checks no signatures. It never replaces a transaction in its pool, as if every recipient had sped its
  * payment up with a child that a replacement would have to outbid too. Thread safe.
  */
 final class BitcoinModel implements Responder {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final String GENESIS = "0f9188f13cb7b2c71f2a335e3a4fc328bf5beb436012afca590b1a11466e2206";
     private static final int NOT_FOUND = -5;
     private static final int OUT_OF_RANGE = -8;
     private static final int MISSING_INPUTS = -25;
@@ -35,7 +34,7 @@ final class BitcoinModel implements Responder {
     private static final int ALREADY_IN_CHAIN = -27;
     private static final int NO_SUCH_METHOD = -32_601;
 
-    private final List<String> hashes = new ArrayList<>(List.of(GENESIS));
+    private final List<String> hashes = new ArrayList<>();
     private final Map<String, String> blocks = new HashMap<>();
     private final Map<String, Coin> unspent = new HashMap<>();
 
@@ -48,6 +47,10 @@ final class BitcoinModel implements Responder {
     private long lostReplacements;
 
     private record Coin(Output output, int height) {}
+
+    BitcoinModel(final BitcoinNetwork network) {
+        hashes.add(network.genesis());
+    }
 
     /** Sets the fee estimate, in sat/vB. */
     synchronized void estimate(final long rate) {

@@ -17,13 +17,17 @@ final class CoinChain implements ReorgChain {
     private static final long RESERVE = MishapAsset.ONE / 2;
 
     private final Stage stage;
-    private final BitcoinModel node = new BitcoinModel();
-    private final FaultyNode proxy = new FaultyNode(node);
+    private final BitcoinNetwork kind;
+    private final BitcoinModel node;
+    private final FaultyNode proxy;
     private volatile boolean isMining = true;
     private long ticks;
 
-    CoinChain(final Stage stage) throws IOException {
+    CoinChain(final Stage stage, final BitcoinNetwork kind) throws IOException {
         this.stage = stage;
+        this.kind = kind;
+        node = new BitcoinModel(kind);
+        proxy = new FaultyNode(node);
         node.mine();
     }
 
@@ -50,7 +54,7 @@ final class CoinChain implements ReorgChain {
     public void install(final ArrayNode networks) {
         final ObjectNode network =
                 stage.addNetwork(networks, proxy, stage.keys().bitcoin());
-        stage.addAsset(network.put("type", "bitcoin").put("chain", "regtest"), stage.coin());
+        stage.addAsset(network.put("type", "bitcoin").put("chain", kind.chain()), stage.coin());
     }
 
     @Override
@@ -92,7 +96,8 @@ final class CoinChain implements ReorgChain {
 
     @Override
     public String outsideAddress(final int number) {
-        return SegwitAddress.of(HexFormat.of().parseHex("5eed%04x%032x".formatted(stage.number(), number)));
+        return SegwitAddress.of(
+                kind.prefix(), HexFormat.of().parseHex("5eed%04x%032x".formatted(stage.number(), number)));
     }
 
     @Override

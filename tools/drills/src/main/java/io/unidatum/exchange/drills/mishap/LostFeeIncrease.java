@@ -31,7 +31,7 @@ final class LostFeeIncrease implements Mishap {
 
     LostFeeIncrease(final Stage stage) throws IOException {
         coin = stage.coin();
-        chain = new CoinChain(stage);
+        chain = new CoinChain(stage, BitcoinNetwork.REGTEST);
     }
 
     @Override

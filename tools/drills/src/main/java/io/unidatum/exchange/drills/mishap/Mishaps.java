@@ -33,7 +33,7 @@ public final class Mishaps implements AutoCloseable {
         all.put("system-transfers", SystemTransfers::new);
         all.put("millisecond-timestamp", MillisecondTimestamp::new);
         all.put("deep-reorg", stage -> new DeepReorg(stage, new EvmChain(stage, stage.coin())));
-        all.put("deep-bitcoin-reorg", stage -> new DeepReorg(stage, new CoinChain(stage)));
+        all.put("deep-bitcoin-reorg", stage -> new DeepReorg(stage, new CoinChain(stage, BitcoinNetwork.SIGNET)));
         return all;
     }
 

@@ -6,11 +6,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Converts between key hashes and regtest addresses of SegWit version 0 (BIP 173). The drill has its own code for this,
+ * Converts between key hashes and addresses of SegWit version 0 (BIP 173). The drill has its own code for this,
  * so that it does not judge the exchange by the exchange's.
  */
 final class SegwitAddress {
-    private static final String PREFIX = "bcrt";
     private static final String LETTERS = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
     private static final int[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
     private static final int LETTER_BITS = 5;
@@ -21,11 +20,11 @@ final class SegwitAddress {
     private SegwitAddress() {}
 
     /** Returns the address of a key hash of 20 bytes. */
-    static String of(final byte[] keyHash) {
+    static String of(final String prefix, final byte[] keyHash) {
         final List<Integer> data = new ArrayList<>(List.of(0));
         data.addAll(letters(new BigInteger(1, keyHash), HASH_LETTERS));
-        data.addAll(letters(BigInteger.valueOf(checksum(data)), CHECKSUM_LETTERS));
-        final StringBuilder address = new StringBuilder(PREFIX + "1");
+        data.addAll(letters(BigInteger.valueOf(checksum(prefix, data)), CHECKSUM_LETTERS));
+        final StringBuilder address = new StringBuilder(prefix + "1");
         data.forEach(value -> address.append(LETTERS.charAt(value)));
         return address.toString();
     }
@@ -48,11 +47,11 @@ final class SegwitAddress {
         return letters;
     }
 
-    private static int checksum(final List<Integer> data) {
+    private static int checksum(final String prefix, final List<Integer> data) {
         final List<Integer> values = new ArrayList<>();
-        PREFIX.chars().forEach(letter -> values.add(letter >> LETTER_BITS));
+        prefix.chars().forEach(letter -> values.add(letter >> LETTER_BITS));
         values.add(0);
-        PREFIX.chars().forEach(letter -> values.add(letter & LETTER_MASK));
+        prefix.chars().forEach(letter -> values.add(letter & LETTER_MASK));
         values.addAll(data);
         values.addAll(Collections.nCopies(CHECKSUM_LETTERS, 0));
         int checksum = 1;

@@ -13,11 +13,11 @@ class BitcoinModelTest {
 
     private static final String ADDRESS = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-    private final BitcoinModel node = new BitcoinModel();
+    private final BitcoinModel node = new BitcoinModel(BitcoinNetwork.REGTEST);
 
     @Test
     void shouldConvertBetweenAddressAndScript() {
-        assertThat(SegwitAddress.of(HexFormat.of().parseHex(KEY_HASH))).isEqualTo(ADDRESS);
+        assertThat(SegwitAddress.of("bcrt", HexFormat.of().parseHex(KEY_HASH))).isEqualTo(ADDRESS);
         assertThat(SegwitAddress.script(ADDRESS)).isEqualTo("0014" + KEY_HASH);
     }
 
@@ -35,7 +35,7 @@ class BitcoinModelTest {
 
     @Test
     void shouldMineTheFirstVersionAndLeaveTheCoinThatItsReplacementAdded() {
-        final String owner = SegwitAddress.of(new byte[20]);
+        final String owner = SegwitAddress.of("bcrt", new byte[20]);
         node.pay(owner, List.of(1_000L, 500L));
         final String deposit = node.respond("getrawmempool").at("/result/0").asText();
         node.mine();
