@@ -71,7 +71,7 @@ public final class DocsBuilder {
         files.put("schemas.json", json.writerWithDefaultPrettyPrinter().writeValueAsBytes(schemas.index(files)));
         files.putAll(schemas.versioned(files));
         files.put("errors.json", json.writeValueAsBytes(Map.of("errors", ErrorCatalogue.of(pages.get("errors")))));
-        files.put("search.json", SearchIndex.of(contents.pages()));
+        files.put("search.json", SearchIndex.of(contents));
         for (final String name : List.of("llms", "llms-development")) {
             final String guide = resource("llms-frame.md").replace("{steps}\n", resource(name + ".md"));
             files.put(name + ".txt", bytes(guide + contents.markdown("/docs/")));

@@ -3,9 +3,11 @@ package io.unidatum.exchange.docs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 
@@ -14,11 +16,18 @@ final class SearchIndex {
     /** Only this page's headings are indexed. Its text is long, and what still holds of it is on the other pages. */
     private static final String CHANGELOG = "changelog";
 
+    /** The same holds for this group. Its readers can search the repository, and every visitor loads the index. */
+    private static final String CONTRIBUTORS = "Contributors";
+
     private SearchIndex() {}
 
-    static byte[] of(final List<Page> pages) throws JsonProcessingException {
+    static byte[] of(final Contents contents) throws JsonProcessingException {
+        final Set<String> headingsOnly = new HashSet<>(Set.of(CHANGELOG));
+        contents.groups()
+                .get(CONTRIBUTORS)
+                .forEach(entry -> headingsOnly.add(entry.page().name()));
         final List<Map<String, String>> sections = new ArrayList<>();
-        for (final Page page : pages) {
+        for (final Page page : contents.pages()) {
             final Headings headings = new Headings();
             for (Node node = page.parse().getFirstChild(); node != null; node = node.getNext()) {
                 if (node instanceof Heading) {
@@ -28,7 +37,7 @@ final class SearchIndex {
                     section.put("title", Headings.textOf(node));
                     section.put("text", "");
                     sections.add(section);
-                } else if (!page.name().equals(CHANGELOG)) {
+                } else if (!headingsOnly.contains(page.name())) {
                     final String text = Headings.textOf(node).replaceAll("\\s+", " ");
                     sections.get(sections.size() - 1).merge("text", text, (before, more) -> before + " " + more);
                 }
