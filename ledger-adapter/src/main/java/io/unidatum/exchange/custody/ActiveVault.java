@@ -19,7 +19,10 @@ final class ActiveVault {
             INSERT INTO vault_record AS v (record_id, epoch, standbys) VALUES (?, ?, ?)
             ON CONFLICT (is_only_row) DO UPDATE
               SET record_id = excluded.record_id, epoch = excluded.epoch, standbys = excluded.standbys
-            WHERE v.record_id <> excluded.record_id OR v.epoch <= excluded.epoch""";
+            WHERE CASE WHEN v.record_id = excluded.record_id THEN v.epoch <= excluded.epoch
+              ELSE v.record_id = '' OR ? END""";
+
+    private static final String STORED = "SELECT record_id, epoch FROM vault_record";
 
     private final Database database;
     private final VaultClient client;
@@ -50,11 +53,14 @@ final class ActiveVault {
     private void store(final VaultClient.Response<?> response) throws SQLException, NodeException {
         final RecordIdentity record = response.record();
         final String[] standbys = response.standbys().toArray(String[]::new);
-        if (database.transact(connection -> Sql.change(connection, STORE, record.id(), record.epoch(), standbys))
-                == 0) {
-            client.admit(record.next());
-            throw new NodeException("the vault that answers has been replaced by its standby: list that in VAULT_URL,"
-                    + " or run 'exchange promote-vault' again");
+        final RecordIdentity current = database.transact(connection -> {
+            Sql.change(connection, STORE, record.id(), record.epoch(), standbys, client.hasOneAddress());
+            return Sql.find(connection, STORED, row -> new RecordIdentity(row.getString(1), row.getLong(2)));
+        });
+        client.expect(current);
+        if (!current.equals(record)) {
+            stored = List.of();
+            throw new NodeException("the vault that answers " + VaultClient.rejection(current, record));
         }
         stored = signer(response);
     }

@@ -198,12 +198,12 @@ public final class BlockScanner {
         }
         final long from = fork;
         final int affected = session.database().transact(connection -> {
+            hasUndonePayments |= UndonePayments.rollBack(connection, name, from);
             Sql.change(connection, "DELETE FROM network_blocks WHERE network = ? AND height >= ?", name, from);
             Sql.change(connection, "DELETE FROM network_flows WHERE network = ? AND block_height >= ?", name, from);
             advance(connection, from);
             CoinRecords.rollBack(connection, name, from);
             DoubtRecords.rollBack(connection, name, from);
-            hasUndonePayments |= UndonePayments.rollBack(connection, name, from);
             return DepositRecords.rollBack(connection, name, from);
         });
         LOGGER.warn(

@@ -56,7 +56,12 @@ record GuardedRefunds(CommandGateway cluster, VaultClient vault) implements Comm
         request.number = withdrawal;
         String doubt;
         try {
-            doubt = vault.call("release", request, Payment.class).isEmpty() ? null : "the vault has signed its payment";
+            final VaultClient.Response<Payment> response = vault.send("release", request, Payment.class);
+            if (vault.isExpected(response.record())) {
+                doubt = response.results().isEmpty() ? null : "the vault has signed its payment";
+            } else {
+                doubt = "it is not known yet whether the vault that answers is the active one";
+            }
         } catch (final NodeException ex) {
             doubt = ex.getMessage();
         }

@@ -15,6 +15,14 @@ import java.util.Set;
  * keeps its coins or its nonce, and is sent until it is confirmed once more. Not thread safe.
  */
 final class UndonePayments {
+    /** An adapter of version 0.5.0 closes payments without a height, for example during a rolling upgrade. */
+    private static final String ADD_HEIGHTS = """
+            UPDATE network_transactions t SET closed_height = mined.block_height
+            FROM (SELECT network, payment, max(block_height) AS block_height
+              FROM network_transactions JOIN network_flows USING (network, transaction_id)
+              WHERE network = ? AND closed_at IS NOT NULL AND closed_height IS NULL GROUP BY 1, 2) mined
+            WHERE t.network = mined.network AND t.payment = mined.payment""";
+
     private static final String REOPEN = """
             WITH reopened AS (UPDATE network_transactions SET closed_at = NULL, closed_height = NULL
               WHERE network = ? AND closed_height >= ? RETURNING network, payment, version, transaction_id)
@@ -51,11 +59,13 @@ final class UndonePayments {
     }
 
     /**
-     * Reopens the payments that were closed at or above a height, and has the vault list them again.
+     * Reopens the payments that were closed at or above a height, and has the vault list them again. The flows of
+     * the replaced blocks must not have been deleted yet.
      *
      * @return whether there were any. The session must then begin anew.
      */
     static boolean rollBack(final Connection connection, final String network, final long height) throws SQLException {
+        Sql.change(connection, ADD_HEIGHTS, network);
         if (Sql.change(connection, REOPEN, network, height) == 0) {
             return false;
         }

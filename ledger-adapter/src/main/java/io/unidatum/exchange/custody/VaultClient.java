@@ -36,6 +36,9 @@ public final class VaultClient {
     private volatile int preferred;
     private RecordIdentity newest = RecordIdentity.NONE;
 
+    /** Null until a network's thread has compared a vault with PostgreSQL. */
+    private RecordIdentity expected;
+
     /**
      * A vault's response.
      *
@@ -85,13 +88,40 @@ public final class VaultClient {
         throw new NodeException(String.join("; ", failures));
     }
 
-    /** Remembers a vault's identity, and returns false if another vault is known to have taken over from it. */
-    synchronized boolean admit(final RecordIdentity record) {
-        if (newest.supersedes(record)) {
-            return false;
+    /**
+     * Whether the operator has named a single vault. Only such a vault may begin a new record. Otherwise a failover could
+     * reach a standby's host that runs as a vault by mistake, and knows none of the earlier payments.
+     */
+    boolean hasOneAddress() {
+        return urls.size() == 1;
+    }
+
+    /** Sets the identity that PostgreSQL has stored, so that later calls pass over any other vault. */
+    synchronized void expect(final RecordIdentity record) {
+        expected = record;
+    }
+
+    /** Whether a vault's response can be used by a caller that does not ask PostgreSQL itself. */
+    synchronized boolean isExpected(final RecordIdentity record) {
+        return hasOneAddress() || record.equals(expected);
+    }
+
+    /** Explains why the vault with the second identity cannot take the place of the one with the first. */
+    static String rejection(final RecordIdentity current, final RecordIdentity record) {
+        return current.supersedes(record)
+                ? "has been replaced by its standby: list that in VAULT_URL, or run 'exchange promote-vault' again"
+                : "has another record than the one in use: see 'exchange manual networks#losing-the-vault'";
+    }
+
+    /** Remembers a vault's identity, unless another vault is known to be the right one. */
+    private synchronized void admit(final URI url, final RecordIdentity record) throws NodeException {
+        final RecordIdentity current = newest.supersedes(record) ? newest : expected;
+        if (current != null
+                && (current.supersedes(record)
+                        || !hasOneAddress() && !current.id().isEmpty() && !current.isSameRecord(record))) {
+            throw new NodeException("the vault at " + url + " " + rejection(current, record));
         }
         newest = record;
-        return true;
     }
 
     private <T> Response<T> send(final URI url, final String action, final Object request, final Class<T> type)
@@ -104,8 +134,8 @@ public final class VaultClient {
             final boolean isAnswer = response.statusCode() == OK || REFUSALS.contains(response.statusCode());
             final RecordIdentity record = RecordIdentity.parse(
                     response.headers().firstValue(VaultProtocol.RECORD_HEADER).orElse(null));
-            if (isAnswer && !admit(record)) {
-                throw new NodeException("the vault at " + url + " has been replaced by its standby");
+            if (isAnswer) {
+                admit(url, record);
             }
             if (response.statusCode() != OK) {
                 final String message = "the vault " + (urls.size() > 1 ? "at " + url + " " : "") + "does not sign: "

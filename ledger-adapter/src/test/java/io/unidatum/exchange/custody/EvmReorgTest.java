@@ -40,6 +40,18 @@ class EvmReorgTest extends PayingHarness {
     }
 
     @Test
+    void shouldSendAnUndonePayoutAgainThatAnEarlierVersionHasClosed() throws Exception {
+        final long fork = height();
+        complete(ETH, ONE);
+        execute("UPDATE network_transactions SET closed_height = NULL");
+        reorganise(fork);
+
+        runUntil(UNDONE, "1");
+        mineUntil(UNDONE, "0");
+        assertThat(anvil.balance(OUTSIDE, false)).isEqualTo(ETHER);
+    }
+
+    @Test
     void shouldReportAnUndonePayoutThatFailsInTheNewChain() throws Exception {
         final long fork = height();
         complete(USD, 100 * ONE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
+import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.EndpointList;
 import io.unidatum.exchange.runtime.settings.UrlList;
@@ -52,6 +53,8 @@ class VaultFailoverTest extends PayingHarness {
         startNearStandby();
         farStandby = StandbyVault.atSecondSite(context("far", farPort), Optional::empty);
         vaultUrls = UrlList.of(URI.create("http://127.0.0.1:" + oldPort), URI.create("http://" + near));
+        // The harness has used a vault of its own, which has another record.
+        execute("DELETE FROM vault_record");
         // The second site comes first, so that it can have a payment that the promoted standby lacks.
         startOldVault(far, near);
     }
@@ -115,6 +118,30 @@ class VaultFailoverTest extends PayingHarness {
     }
 
     @Test
+    void shouldUseAVaultWithAnotherRecordOnlyIfItIsTheOnlyOneListed() throws Exception {
+        nearStandby.close();
+        old.close();
+        startOldVault(far);
+        final String record = text("SELECT record_id FROM vault_record");
+        try (TestVault stranger = vault.another(folder.resolve("rebuilt/signed"), nearPort, List.of())) {
+            old.down(true);
+            withdraw(ETH, ONE, OUTSIDE);
+            runUntilItSays("has another record");
+            restart();
+            runUntilItSays("has another record");
+            assertThat(text(SENT)).isEqualTo("0");
+
+            old.down(false);
+            mineUntil(STATES, "2");
+            assertThat(text("SELECT record_id FROM vault_record")).isEqualTo(record);
+
+            vaultUrls = UrlList.of(stranger.url());
+            restart();
+            runUntil("SELECT count(*) FROM vault_record WHERE record_id = '" + record + "'", "0");
+        }
+    }
+
+    @Test
     void shouldNotPromoteAStandbyThatTheVaultHasRunWithoutUntilItIsUsedAgain() throws Exception {
         old.close();
         nearStandby.close();
@@ -140,6 +167,16 @@ class VaultFailoverTest extends PayingHarness {
         Files.write(copy, backup);
 
         assertThatThrownBy(this::promote).hasMessageContaining("its copy lacks the transaction");
+    }
+
+    @Test
+    void shouldNotStartAStandbyWithAnotherSeed() throws Exception {
+        final VaultContext context = context("other", FreePorts.basePort(1));
+        context.standby = EndpointList.of("127.0.0.1:" + context.port);
+        context.networks = List.of(vault.network());
+        context.seed = MasterSeed.loadOrCreate(folder.resolve("other.seed"));
+
+        assertThatThrownBy(() -> StandbyVault.atSameSite(context)).hasMessageContaining("the seed is not that of");
     }
 
     @Test

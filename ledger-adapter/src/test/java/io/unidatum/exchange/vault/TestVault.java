@@ -82,6 +82,10 @@ public final class TestVault implements AutoCloseable {
         endpoint = new VaultEndpoint(vault, statements, SECRET, sequence -> true, standbys);
     }
 
+    public NetworkSettings network() {
+        return network;
+    }
+
     /** Sets whether the vault knows the action {@code cancel}, which those of earlier releases do not. */
     public void canCancel(final boolean can) {
         canCancel = can;

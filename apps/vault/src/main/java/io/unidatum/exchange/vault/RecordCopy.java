@@ -104,6 +104,7 @@ final class RecordCopy {
         }
         DurableFiles.replace(copy, bytes);
         identity = record.identity();
+        retireOwnFile();
     }
 
     /**
@@ -111,9 +112,7 @@ final class RecordCopy {
      * a crash.
      */
     void promote(final RecordContents contents) throws IOException {
-        if (Files.exists(files.file())) {
-            LOGGER.warn("event=earlier_record_replaced kept={}", RecordFiles.keep(files.file()));
-        }
+        retireOwnFile();
         DurableFiles.replace(
                 files.file(),
                 RecordContents.format(
@@ -159,6 +158,15 @@ final class RecordCopy {
             }
         }
         return isSameRecord || missing.isEmpty() && record.header().equals(old.header());
+    }
+
+    /** A former vault's own file is outdated, and must not be used if this host is started as a vault by mistake. */
+    private void retireOwnFile() throws IOException {
+        if (Files.exists(files.file())) {
+            LOGGER.warn("event=earlier_record_replaced kept={}", RecordFiles.keep(files.file()));
+            Files.delete(files.file());
+            DurableFiles.flush(copy.getParent());
+        }
     }
 
     private Refusal notContinued(final String reason) {

@@ -74,6 +74,11 @@ public final class StandbyVault implements AutoCloseable {
      * @throws IOException if the port cannot be bound, or another vault uses the file.
      */
     public static StandbyVault atSameSite(final VaultContext context) throws IOException {
+        context.conclude();
+        // After a promotion it would be too late: the old vault is fenced by then.
+        context.networks.stream()
+                .filter(network -> network.payoutKey() != null)
+                .forEach(network -> Vault.checkedKeys(context.seed, network));
         return new StandbyVault(context, context.listedAs().orElseThrow());
     }
 

@@ -60,14 +60,7 @@ final class Vault {
             if (network.payoutKey() == null) {
                 continue;
             }
-            final NetworkKeys keys = network.keys(seed);
-            if (!network.depositKey().strip().equals(keys.deposits().publicKey().toString())
-                    || !network.payoutKey()
-                            .strip()
-                            .equals(keys.payouts().publicKey().toString())) {
-                throw new IllegalArgumentException("the seed is not that of " + network.name()
-                        + ": 'exchange vault --public-keys' shows its deposit_key and payout_key");
-            }
+            final NetworkKeys keys = checkedKeys(seed, network);
             final FeeLimits fees = new FeeLimits(network, clock);
             signers.put(
                     network.name(),
@@ -75,6 +68,23 @@ final class Vault {
                             ? new BitcoinSigner(network, keys, fees, file, rules::isOpen, clock)
                             : new EvmSigner(network, keys, fees, file, clock));
         }
+    }
+
+    /**
+     * Derives the keys of a network that has a payout key.
+     *
+     * @throws IllegalArgumentException if they are not the network's public keys.
+     */
+    static NetworkKeys checkedKeys(final MasterSeed seed, final NetworkSettings network) {
+        final NetworkKeys keys = network.keys(seed);
+        if (!network.depositKey().strip().equals(keys.deposits().publicKey().toString())
+                || !network.payoutKey()
+                        .strip()
+                        .equals(keys.payouts().publicKey().toString())) {
+            throw new IllegalArgumentException("the seed is not that of " + network.name()
+                    + ": 'exchange vault --public-keys' shows its deposit_key and payout_key");
+        }
+        return keys;
     }
 
     /**

@@ -176,6 +176,16 @@ class StandbyVaultTest {
                 .hasContent("the record of an earlier life"));
     }
 
+    @Test
+    void shouldNotLeaveAnOutdatedFileBesideTheCopy() throws Exception {
+        Files.writeString(context.file, "the record of an earlier life\n");
+        startVault("first");
+        sign(1);
+
+        assertThat(context.hasOnlyACopy()).isTrue();
+        assertThat(keptCopies()).hasSize(1);
+    }
+
     private void startVault(final String name) throws IOException {
         CloseHelper.closeAll(standbys, file);
         file = SignedFile.open(folder.resolve(name), 1);
