@@ -52,6 +52,8 @@ class EndedLogTest {
                         parts -> HoldableService.of(new ExchangeService(parts), () -> held.test(ctx.memberId)))) {
             cluster.bootstrap(1);
             final int first = cluster.awaitLeader();
+            // A paused service with entries left to replay would keep its member from joining the next log.
+            cluster.awaitSameJournals();
             final Set<Integer> firstLog = logs(cluster, (first + 1) % 3);
             // Pause the next leader's service too, so that the leader writes nothing to its log. The follower's log
             // image would never close if it held entries that the waiting consensus module had not read.
