@@ -52,6 +52,8 @@ class ContractRecipientTest extends PayingHarness {
             runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
             assertThat(anvil.balance(OUTSIDE, true)).isPositive();
 
+            // The nodes are asked again only for an outcome that was not stored when its block was read.
+            execute("UPDATE network_flows SET outcome = NULL");
             node.lie("eth_get.*Receipts?", ".+", "{\"error\":{\"code\":-32603,\"message\":\"internal error\"}}");
             anvil.mine(1);
             runUntil(

@@ -136,11 +136,30 @@ class NetworkPayoutTest extends PayingHarness {
             restart("", liar.url(), anvil.url());
             withdraw(USD, ONE, OUTSIDE);
             runUntil("SELECT count(*) FROM network_flows WHERE paid > 0", "1");
+            // The nodes are asked again only for an outcome that was not stored when its block was read.
+            execute("UPDATE network_flows SET outcome = NULL");
             liar.lie("eth_getBlockReceipts", "\"status\":\"0x1\"", "\"status\":\"0x0\"");
             anvil.mine(2);
             runUntilItSays("the nodes do not confirm");
             liar.beHonest();
             runUntil(STATES, "2");
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldNotStoreAFailureThatOnlyOneNodeReportsWhenTheBlockIsRead() throws Exception {
+        try (FaultyNode liar = new FaultyNode(anvil)) {
+            restart("", liar.url(), anvil.url());
+            liar.lie("eth_getBlockReceipts", "\"status\":\"0x1\"", "\"status\":\"0x0\"");
+            withdraw(USD, ONE, OUTSIDE);
+            runUntil(() -> anvil.balance(OUTSIDE, true).signum(), 1);
+            anvil.mine(2);
+            runFor(30);
+            assertThat(text(STATES)).isEqualTo("1");
+
+            liar.beHonest();
+            mineUntil(STATES, "2");
         }
     }
 
