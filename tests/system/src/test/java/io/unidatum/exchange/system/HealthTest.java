@@ -80,7 +80,7 @@ class HealthTest {
 
     private void assertCommandsFail() {
         assertThat(exchange.run(1, "status")).contains("node-0").doesNotContain("is healthy");
-        assertThat(exchange.run(1, "monitor", "--once")).containsPattern("node-0 +DOWN");
+        assertThat(exchange.run(1, "monitor", "--once")).containsPattern("node-0 +no answer");
         assertThat(exchange.run(1, "health", "node-0")).contains("does not answer");
         assertThat(exchange.run(1, "health")).contains("\"accepting_orders\" : false");
     }

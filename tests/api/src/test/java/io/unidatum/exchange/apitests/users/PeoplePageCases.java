@@ -159,7 +159,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         lockAsARestoreDoes("ivy@example.com");
         browser.click("#header-log-in");
         browser.click("#passkey");
-        browser.awaitText("dialog[open]", "this log-in is locked");
+        browser.awaitText("#notices", "This passkey was not accepted");
     }
 
     @Test
