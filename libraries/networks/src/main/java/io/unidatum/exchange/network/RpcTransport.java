@@ -175,11 +175,12 @@ final class RpcTransport {
         return replies;
     }
 
-    /** Explains a response that contains no JSON-RPC reply, by the statuses with which Bitcoin nodes and proxies refuse. */
+    /** Explains a response without a JSON-RPC reply, by the statuses with which Bitcoin nodes and proxies refuse. */
     private static String cause(final int status, final String otherwise) {
         return switch (status) {
             case HttpURLConnection.HTTP_UNAUTHORIZED ->
-                ": it refuses the credentials. A cookie changes with each start of the node, so name its file with #cookie=PATH";
+                ": it refuses the credentials. A cookie changes with each start of the node,"
+                        + " so name its file with #cookie=PATH";
             case HttpURLConnection.HTTP_FORBIDDEN ->
                 ": it forbids this method or this host. On a Bitcoin node, check rpcwhitelist and rpcallowip";
             case HttpURLConnection.HTTP_UNAVAILABLE ->

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Imitates a Bitcoin Core without a transaction index. It keeps coins and a mempool, and refuses double
- * spends and unconfirmed inputs, but checks no signatures. It never replaces a transaction in its pool, as if every recipient had sped its
- * payment up with a child that a replacement would have to outbid too. Thread safe.
+ * Imitates a Bitcoin Core without a transaction index. It keeps coins and a mempool, and refuses double spends and
+ * unconfirmed inputs, but checks no signatures. It never replaces a transaction in its pool, as if every recipient had
+ * sped its payment up with a child that a replacement would have to outbid too. Thread safe.
  */
 final class BitcoinModel implements Responder {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
