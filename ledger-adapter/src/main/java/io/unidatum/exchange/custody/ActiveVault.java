@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Calls the vault, and stores in {@code vault_record} who has signed before the signature is used. A lost vault cannot
- * say whether it has run without its standby, so {@link VaultPromotion} asks that row. The row also keeps the signatures
- * of a replaced vault from being used. Not thread safe.
+ * say whether it has run without its standby, so {@link VaultPromotion} asks that row. The row also keeps the
+ * signatures of a replaced vault from being used. Not thread safe.
  */
 final class ActiveVault {
     private static final String STORE = """

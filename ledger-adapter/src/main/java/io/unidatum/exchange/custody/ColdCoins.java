@@ -95,7 +95,8 @@ final class ColdCoins {
                 "the cold address has only " + settings.coin().text(BigInteger.valueOf(sum)) + " for this and its fee"
                         + (isOpened
                                 ? ""
-                                : ", apart from any coins from before the exchange watched it. The ledger adapter has not"
+                                : ", apart from any coins from before the exchange watched it."
+                                        + " The ledger adapter has not"
                                         + " loaded those yet, and needs a node that serves scantxoutset"));
     }
 

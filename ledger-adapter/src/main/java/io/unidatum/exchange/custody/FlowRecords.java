@@ -37,7 +37,10 @@ final class FlowRecords {
         this.session = session;
     }
 
-    /** Returns the wallets' balances at the start of the scan, which count as operator funding. On Bitcoin, {@link OpeningCoins} loads them. */
+    /**
+     * Returns the wallets' balances at the start of the scan, which count as operator funding. On Bitcoin,
+     * {@link OpeningCoins} loads them.
+     */
     static List<Change> opening(final NetworkSession session, final long height) {
         final List<Change> changes = new ArrayList<>();
         if (session.settings().isBitcoin() || height < 0) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Calls each method that reading blocks does not need, since a node or a proxy may forbid single methods. The parameters
- * name nothing that exists, so any answer to the method itself passes, and nothing can be broadcast.
+ * Calls each method that reading blocks does not need, since a node or a proxy may forbid single methods. The
+ * parameters name nothing that exists, so any answer to the method itself passes, and nothing can be broadcast.
  */
 record MethodTrial(NetworkSettings settings, JsonRpc node, String what, Consumer<Finding> findings) {
     private static final String NO_ID = "0".repeat(63) + "1";

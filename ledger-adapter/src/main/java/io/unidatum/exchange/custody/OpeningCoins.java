@@ -37,7 +37,8 @@ final class OpeningCoins implements AutoCloseable {
 
     /** The coin counts as funding by its own transaction and block, so reading that block later replaces both rows. */
     private static final String ADD = """
-            WITH added AS (INSERT INTO network_coins (network, coin_id, address, account_id, units, is_mined, block_height)
+            WITH added AS (INSERT INTO network_coins
+                (network, coin_id, address, account_id, units, is_mined, block_height)
               VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING *)
             INSERT INTO network_flows AS f (network, transaction_id, asset, block_height, reserve)
             SELECT network, split_part(coin_id, ':', 1), ?, block_height, units FROM added

@@ -40,7 +40,8 @@ final class UndonePayments {
     private static final String ADD = """
             INSERT INTO network_undone_payments (network, payment, transaction_id)
             SELECT * FROM (SELECT ?::text AS network, ?::bigint AS payment, ?::text AS transaction_id) undone
-            WHERE NOT EXISTS (SELECT FROM network_flows f WHERE f.network = undone.network AND f.transaction_id = ANY (?))
+            WHERE NOT EXISTS (SELECT FROM network_flows f
+              WHERE f.network = undone.network AND f.transaction_id = ANY (?))
             ON CONFLICT DO NOTHING""";
 
     private static final String REMOVE =

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The HTTP client for the vault and its standby. It asks the one that has answered last, and then the other. At most one
- * of them signs. Calls block for a bounded time. Thread safe.
+ * The HTTP client for the vault and its standby. It asks the one that has answered last, and then the other. At most
+ * one of them signs. Calls block for a bounded time. Thread safe.
  */
 public final class VaultClient {
     private static final ObjectMapper MAPPER =
@@ -89,8 +89,8 @@ public final class VaultClient {
     }
 
     /**
-     * Whether the operator has named a single vault. Only such a vault may begin a new record. Otherwise a failover could
-     * reach a standby's host that runs as a vault by mistake, and knows none of the earlier payments.
+     * Whether the operator has named a single vault. Only such a vault may begin a new record. Otherwise a failover
+     * could reach a standby's host that runs as a vault by mistake, and knows none of the earlier payments.
      */
     boolean hasOneAddress() {
         return urls.size() == 1;

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /**
- * Promotes the standby vault at the same site. The old vault need not be stopped: it returns no payment that the standby
- * has not confirmed, and the ledger adapters use none once the promotion is in PostgreSQL. It can be repeated. Calls
- * block.
+ * Promotes the standby vault at the same site. The old vault need not be stopped: it returns no payment that the
+ * standby has not confirmed, and the ledger adapters use none once the promotion is in PostgreSQL. It can be repeated.
+ * Calls block.
  */
 public final class VaultPromotion {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);

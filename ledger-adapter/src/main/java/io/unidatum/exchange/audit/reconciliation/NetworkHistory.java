@@ -35,7 +35,8 @@ record NetworkHistory(RunScope scope, String network, String asset) implements S
                   coalesce(sum((SELECT sum(w.amount) FROM withdrawals w JOIN assets a USING (asset_id)
                     WHERE w.state = 2 AND a.name = n.asset AND encode(w.transaction_id, 'hex') = ANY (ARRAY(
                       SELECT right(n.transaction_id, 64) UNION SELECT right(unnest(p.transaction_ids), 64)
-                      FROM network_payouts p WHERE p.transaction_ids @> ARRAY[n.transaction_id])))) FILTER (WHERE paid > 0), 0) AS withdrawn
+                      FROM network_payouts p WHERE p.transaction_ids @> ARRAY[n.transaction_id]))))
+                FILTER (WHERE paid > 0), 0) AS withdrawn
                 FROM network_flows n WHERE network = ? AND asset = ? AND block_height > ? AND block_height <= ?) f,
               (SELECT coalesce(sum(units - missing_units), 0) AS deposited, coalesce(sum(missing_units), 0) AS missing,
                   coalesce(sum(units - missing_units) FILTER (WHERE state = 'credited'

@@ -27,11 +27,11 @@ class CopyCheckTest {
     }
 
     private void check(final long replicaLagMs) throws IOException, InterruptedException {
-        final StandbyHealth health = HealthJson.read(
-                new ObjectMapper().readTree("""
+        final String template = """
                 {"status": "UP", "role": "%s", "hasCopy": true, "following": true, "lagKnown": true, "lagMs": 5,
-                 "hasReplica": true, "postgresLagMs": %d, "leases": "GRANTING", "lastGrantMs": %d}""".formatted(Standby.ROLE, replicaLagMs, System.currentTimeMillis())),
-                StandbyHealth.class);
+                 "hasReplica": true, "postgresLagMs": %d, "leases": "GRANTING", "lastGrantMs": %d}""";
+        final String json = template.formatted(Standby.ROLE, replicaLagMs, System.currentTimeMillis());
+        final StandbyHealth health = HealthJson.read(new ObjectMapper().readTree(json), StandbyHealth.class);
         final StatusServer standby = StatusServer.launch(member.host(), member.statusPort(), "node", () -> health);
         try (standby) {
             final SiteSurvey site = new SiteSurvey(List.of(member), line -> {});

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Stops the processes left behind by a launcher that has exited. Only processes in the pid file and their children are signalled, never
- * unrelated ones that have reused a pid.
+ * Stops the processes left behind by a launcher that has exited. Only processes in the pid file and their children are
+ * signalled, never unrelated ones that have reused a pid.
  */
 final class Leftovers {
     private static final long POLL_MS = 50;
