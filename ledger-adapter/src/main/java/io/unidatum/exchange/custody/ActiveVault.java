@@ -6,6 +6,7 @@ import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.network.PaymentRequest;
 import io.unidatum.exchange.network.RecordIdentity;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -33,6 +34,11 @@ final class ActiveVault {
         this.client = client;
     }
 
+    /** Returns the identity of the vault that has signed last, or null if none has. */
+    static RecordIdentity storedRecord(final Connection connection) throws SQLException {
+        return Sql.find(connection, STORED, row -> new RecordIdentity(row.getString(1), row.getLong(2)));
+    }
+
     /** Executes an action that signs or releases something. */
     <T> List<T> call(final String action, final PaymentRequest request, final Class<T> type)
             throws SQLException, NodeException {
@@ -55,7 +61,7 @@ final class ActiveVault {
         final String[] standbys = response.standbys().toArray(String[]::new);
         final RecordIdentity current = database.transact(connection -> {
             Sql.change(connection, STORE, record.id(), record.epoch(), standbys, client.hasOneAddress());
-            return Sql.find(connection, STORED, row -> new RecordIdentity(row.getString(1), row.getLong(2)));
+            return storedRecord(connection);
         });
         client.expect(current);
         if (!current.equals(record)) {

@@ -63,7 +63,7 @@ final class UndonePayments {
      * Reopens the payments that were closed at or above a height, and has the vault list them again. The flows of
      * the replaced blocks must not have been deleted yet.
      *
-     * @return whether there were any. The session must then begin anew.
+     * @return whether there were any. The session must then be restarted.
      */
     static boolean rollBack(final Connection connection, final String network, final long height) throws SQLException {
         Sql.change(connection, ADD_HEIGHTS, network);

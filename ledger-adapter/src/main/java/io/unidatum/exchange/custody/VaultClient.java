@@ -77,7 +77,7 @@ public final class VaultClient {
                 preferred = index;
                 return response;
             } catch (final NodeException ex) {
-                if (ex.isDefinite() && failures.isEmpty() || urls.size() == 1) {
+                if (ex.isDefinite() && failures.isEmpty() || hasOneAddress()) {
                     throw ex;
                 }
                 // A refusal by the second vault is not definite, because the first may have signed without responding.

@@ -30,7 +30,6 @@ import javax.sql.DataSource;
 public final class VaultPromotion {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     private static final long POLL_MS = 200;
-    private static final String RECORD = "SELECT record_id, epoch FROM vault_record";
     private static final String NEWEST_TRANSACTION = """
             SELECT '&payment=' || payment || '&transaction=' || transaction_id FROM network_transactions
             WHERE payment >= 0 AND signed_ms > ? ORDER BY signed_ms DESC LIMIT 1""";
@@ -112,8 +111,7 @@ public final class VaultPromotion {
     }
 
     private String promotedEarlier(final Map<String, JsonNode> healths) throws IOException, SQLException {
-        final RecordIdentity record = database.transact(connection ->
-                Sql.find(connection, RECORD, row -> new RecordIdentity(row.getString(1), row.getLong(2))));
+        final RecordIdentity record = database.transact(ActiveVault::storedRecord);
         for (final String endpoint : endpoints) {
             final JsonNode health = healths.get(endpoint);
             if (record != null

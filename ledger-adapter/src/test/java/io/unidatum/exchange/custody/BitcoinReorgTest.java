@@ -130,6 +130,40 @@ class BitcoinReorgTest extends BitcoinHarness {
     }
 
     @Test
+    void shouldPayOnOnceAPaymentThatSpendsLostChangeIsWrittenOff() throws Exception {
+        final long first = withdraw(BTC, ONE / 5, FIRST);
+        final String original = awaitPayment();
+        configure(COLD, 1);
+        restart();
+        runUntil(() -> chain.pool().contains(original), false);
+        confirm();
+        runUntil(STATES, "2");
+        vault.end(first);
+        runUntil(OPEN, "0");
+        configure(COLD, 3_600);
+        restart();
+        final long second = withdraw(BTC, ONE / 10, SECOND);
+        final String orphan = awaitPayment();
+        chain.undo(2);
+        chain.mineOnly(raw(1));
+        chain.mineEmpty(2);
+        catchUp();
+        runUntilItSays("is stuck");
+
+        endByHand(second);
+        execute("""
+                INSERT INTO network_undone_payments (network, payment, transaction_id, is_written_off)
+                SELECT network, payment, transaction_id, true FROM network_transactions
+                WHERE transaction_id = '%s'""".formatted(orphan));
+        restart();
+        runUntil(OPEN, "0");
+        complete(ONE / 4, SECOND);
+
+        assertThat(List.of(chain.received(FIRST), chain.received(SECOND))).containsExactly(ONE / 5, ONE / 4);
+        assertReconciled();
+    }
+
+    @Test
     void shouldWatchAPaymentThatAnEarlierVersionHasClosed() throws Exception {
         complete(ONE / 5, FIRST);
         execute("""

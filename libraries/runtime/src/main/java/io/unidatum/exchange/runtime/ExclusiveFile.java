@@ -14,18 +14,27 @@ public final class ExclusiveFile implements AutoCloseable {
         this.channel = channel;
     }
 
+    /** Says that another process has the lock. */
+    public static final class InUseException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private InUseException(final String message) {
+            super(message);
+        }
+    }
+
     /**
      * Locks a file beside the given one, so that the given one can still be replaced by a rename.
      *
      * @param user the kind of process, for the error message.
-     * @throws IOException if another process has the lock.
+     * @throws InUseException if another process has the lock.
      */
     public static ExclusiveFile lock(final Path file, final String user) throws IOException {
         final FileChannel channel = FileChannel.open(
                 file.resolveSibling(file.getFileName() + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!tryLock(channel)) {
-                throw new IOException("another " + user + " uses the file " + file);
+                throw new InUseException("another " + user + " uses the file " + file);
             }
         } catch (final IOException ex) {
             channel.close();

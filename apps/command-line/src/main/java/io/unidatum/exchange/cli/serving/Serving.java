@@ -12,6 +12,7 @@ import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.heap.HeapMonitor;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import io.unidatum.exchange.runtime.ExclusiveFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +159,8 @@ public final class Serving {
             throws Exception {
         try {
             return launch.launch(serving);
+        } catch (final ExclusiveFile.InUseException ex) {
+            throw new UserError(component + " cannot start: " + ex.getMessage());
         } catch (final IllegalArgumentException | IllegalStateException ex) {
             LOG.error("state=failed component={} reason={}", component, ex.getMessage(), ex);
             throw new UserError(component + " cannot start: " + ex.getMessage());
