@@ -4,7 +4,7 @@
  * <p>Start reading at {@link io.unidatum.exchange.ledger.LedgerAdapter}, which runs two threads. The follower reads the
  * journal and turns events into a batch of rows; the writer commits a batch together with its end position in the
  * journal. While it is behind, two more threads copy rows ahead; see {@code BatchTransactions}.
- * Tables and units: {@code db/migration/V1__ledger.sql} and {@code docs/operators/database.md}.
+ * Tables and units: {@code libraries/ledger-schema/schema.sql} and {@code docs/operators/database.md}.
  *
  * <p>A batch is independent of the {@link io.unidatum.exchange.ledger.LedgerLayout layout}, which the writer reads in
  * the batch's transaction.

@@ -28,6 +28,12 @@ import picocli.CommandLine;
 
 /** Checks that the pages, headings, classes, make targets, commands and options named in the manual exist. */
 class ManualTest {
+    private static final List<String> CONTRIBUTORS_GUIDE = List.of(
+            "CONTRIBUTING.md",
+            "docs/contributors/debugging.md",
+            "docs/contributors/recipes.md",
+            "docs/contributors/releasing.md",
+            "docs/contributors/testing.md");
     private static final Pattern CLASS = Pattern.compile("[A-Z][a-z]+(?:[A-Z][a-z]*)+");
     private static final Pattern FILE = Pattern.compile("[\\w./-]+\\.(?:xml|md|yaml|yml|js|ts)");
     private static final Pattern MAKE = Pattern.compile("make -f Makefile\\.exchange((?: [a-z][a-z-]*(?![\\w=-]))+)");
@@ -65,7 +71,8 @@ class ManualTest {
     @Test
     void shouldNameOnlyExistingFilesInTheContributorsGuide() throws IOException {
         final Set<String> names = filesOfTheRepository();
-        final List<String> named = ManualPage.read(Path.of("../../CONTRIBUTING.md")).code().stream()
+        final List<String> named = CONTRIBUTORS_GUIDE.stream()
+                .flatMap(page -> ManualPage.read(Path.of("../..", page)).code().stream())
                 .filter(code ->
                         CLASS.matcher(code).matches() || FILE.matcher(code).matches())
                 .map(code -> CLASS.matcher(code).matches() ? code + ".java" : code.replaceFirst(".*/", ""))

@@ -86,6 +86,11 @@ public final class DocsBuilder {
             files.put(page.name() + ".md", bytes(page.markdown()));
             files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents, moved.from(page))));
         }
+        moved.removedPages().forEach((name, address) -> {
+            final String markdown = address.replaceFirst("#|$", ".md$0");
+            files.put(name + ".md", bytes("This page has [moved](" + markdown + ").\n"));
+            files.put(name + ".html", bytes(HtmlPage.redirectTo(address)));
+        });
         return files;
     }
 

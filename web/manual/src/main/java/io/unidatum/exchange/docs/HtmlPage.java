@@ -50,7 +50,24 @@ final class HtmlPage {
             </html>
             """;
 
+    private static final String REDIRECT = """
+            <!doctype html>
+            <html lang="en">
+            <head>
+              <meta charset="utf-8">
+              <meta http-equiv="refresh" content="0; url=%1$s">
+              <title>Moved: Unidatum Exchange</title>
+            </head>
+            <body><a href="%1$s">This page has moved.</a></body>
+            </html>
+            """;
+
     private HtmlPage() {}
+
+    /** Renders a page that sends the browser to another address. */
+    static String redirectTo(final String address) {
+        return REDIRECT.formatted(address);
+    }
 
     /**
      * Renders a page. Each anchor whose content has moved becomes a link to the new location, which the page's script

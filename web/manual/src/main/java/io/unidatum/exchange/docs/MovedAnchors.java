@@ -13,7 +13,7 @@ final class MovedAnchors {
 
     /**
      * Parses a list with an old and a new address on each line. An old anchor of {@code *} redirects the anchors of all
-     * table rows that are now on the new page.
+     * table rows that are now on the new page. An old address without an anchor redirects a whole page.
      */
     MovedAnchors(final String list, final Map<String, Page> pages) {
         this.moves = list.lines()
@@ -21,6 +21,13 @@ final class MovedAnchors {
                 .map(line -> line.split("\\s+"))
                 .toList();
         this.pages = Map.copyOf(pages);
+    }
+
+    /** The new address for each page that was removed. */
+    Map<String, String> removedPages() {
+        final Map<String, String> removed = new TreeMap<>();
+        moves.stream().filter(move -> !move[0].contains("#")).forEach(move -> removed.put(move[0], move[1]));
+        return removed;
     }
 
     /** The new address for each old anchor of a page. */

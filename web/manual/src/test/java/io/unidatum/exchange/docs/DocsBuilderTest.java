@@ -80,6 +80,13 @@ class DocsBuilderTest {
     }
 
     @Test
+    void shouldRedirectAPageThatWasRemoved() {
+        assertThat(text("several-clusters.html")).contains("url=architecture#markets-on-several-clusters");
+        assertThat(text("several-clusters.md")).contains("(architecture.md#markets-on-several-clusters)");
+        assertThat(text("index.md")).doesNotContain("several-clusters");
+    }
+
+    @Test
     void shouldHaveEachPageThatAProcessNames() throws IOException {
         final Pattern address = Pattern.compile("(?:[ \"'`]/?docs/|exchange manual )([a-z][\\w./-]*\\w(?:#[\\w-]+)?)");
         final List<String> named = new ArrayList<>();
@@ -105,6 +112,7 @@ class DocsBuilderTest {
                 .containsSubsequence("## Traders", "## Developers", "(reference.md)", "## Operators");
         files.keySet().stream()
                 .filter(name -> name.endsWith(".md") && !name.equals("index.md"))
+                .filter(name -> !text(name).startsWith("This page has [moved]"))
                 .forEach(name -> assertThat(text("llms.txt")).contains("](/docs/" + name + ")"));
         Pattern.compile("]\\(/docs/([^)]+)\\)")
                 .matcher(text("llms.txt") + text("llms-development.txt"))

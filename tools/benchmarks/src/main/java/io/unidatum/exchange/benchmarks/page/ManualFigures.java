@@ -13,6 +13,8 @@ record ManualFigures(Path repository) {
     static final String CURVE = "latency-curve.svg";
 
     private static final Path SOURCES = Path.of("tools", "benchmarks", "page");
+    private static final Pattern RECOVERY = Pattern.compile(
+            "(?s)## Recovery times\n.*?\\[version (\\S+)].*?`leader-kill`[^\n]*\\| (\\S+) and (\\S+) ms \\|");
 
     /** Finds the repository in which a distribution was built. */
     static ManualFigures above(final Path distribution) {
@@ -33,6 +35,7 @@ record ManualFigures(Path repository) {
         final Path docs = repository.resolve("docs");
         final Path readme = repository.resolve("README.md");
         final Path sizing = docs.resolve("operators/sizing.md");
+        addRecoveryTime(docs.resolve("contributors/drills.md"), results);
         final String page = Template.render(source("benchmarks.template.md"), results);
         final String readmeText = withSection(readme, Template.render(source("readme.template.md"), results));
         final String sizingText = withSection(sizing, Template.render(source("sizing.template.md"), results));
@@ -42,6 +45,17 @@ record ManualFigures(Path repository) {
         Files.writeString(docs.resolve("contributors/benchmarks.md"), page);
         Files.writeString(readme, readmeText);
         Files.writeString(sizing, sizingText);
+    }
+
+    /** A drill measures the recovery time, so the templates take it from the page on drills. */
+    private static void addRecoveryTime(final Path drills, final Results results) throws IOException {
+        final Matcher row = RECOVERY.matcher(Files.readString(drills));
+        if (!row.find()) {
+            throw new IllegalStateException(drills + " needs a version and a row for leader-kill in 'Recovery times'");
+        }
+        results.addFact("recovery.version", row.group(1));
+        results.addFact("recovery.median_ms", row.group(2));
+        results.addFact("recovery.worst_ms", row.group(3));
     }
 
     /** Returns a file's text, in which the given section has replaced the one with the same heading. */

@@ -24,6 +24,11 @@ final class Results {
         FIGURE.matcher(output).results().forEach(line -> addFigure(line.group(1), line.group(2)));
     }
 
+    /** Adds one fact. */
+    void addFact(final String name, final String text) {
+        facts.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(text);
+    }
+
     /** Returns the distinct texts of a fact, such as both dates of a run that passed midnight. */
     Set<String> fact(final String name) {
         return facts.getOrDefault(name, Set.of());
@@ -39,10 +44,6 @@ final class Results {
             throw new IllegalArgumentException("the run has no figure " + name);
         }
         return figures.get(name);
-    }
-
-    private void addFact(final String name, final String text) {
-        facts.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(text);
     }
 
     private void addFigure(final String name, final String value) {

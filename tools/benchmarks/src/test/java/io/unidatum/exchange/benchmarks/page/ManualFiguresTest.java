@@ -15,6 +15,7 @@ class ManualFiguresTest {
     private static final String PLAN = "# Sizing\n\n## Plan\n%s\n\n## Timeouts\nshort\n";
     private static final String SIZING = "docs/operators/sizing.md";
     private static final String PAGE = "docs/contributors/benchmarks.md";
+    private static final String DRILLS = "docs/contributors/drills.md";
     private static final String PICTURE = "docs/images/" + ManualFigures.CURVE;
 
     private final Results results = new Results();
@@ -27,6 +28,7 @@ class ManualFiguresTest {
         create("README.md", README.formatted("old"));
         create(SIZING, PLAN.formatted("old"));
         create(PAGE, "old");
+        create(DRILLS, Files.readString(Path.of("../..", DRILLS)));
         create(PICTURE, "old");
         create("tools/benchmarks/page/benchmarks.template.md", "{{rate}} a second");
         create("tools/benchmarks/page/readme.template.md", "## Figures\n{{lag}} ms\n");
@@ -44,6 +46,18 @@ class ManualFiguresTest {
         assertThat(repository.resolve(PICTURE)).hasContent("<svg/>");
         assertThat(repository.resolve("README.md")).hasContent(README.formatted("2 ms"));
         assertThat(repository.resolve(SIZING)).hasContent(PLAN.formatted("14 cores"));
+    }
+
+    @Test
+    void shouldTakeTheRecoveryTimeFromThePageOnDrills() throws IOException {
+        create(DRILLS, "## Recovery times\nFrom [version 1.2.3](x):\n| `leader-kill` | `RATE=9` | 11 and 1,200 ms |\n");
+        create(
+                "tools/benchmarks/page/readme.template.md",
+                "## Figures\n{{recovery.version text}}: {{recovery.median_ms text}}, {{recovery.worst_ms text}}\n");
+
+        write();
+
+        assertThat(repository.resolve("README.md")).hasContent(README.formatted("1.2.3: 11, 1,200"));
     }
 
     @Test
