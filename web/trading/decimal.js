@@ -113,9 +113,11 @@ function asciiDigit(digit) {
   return String(value % 10);
 }
 
+export const asciiDigits = (typed) => typed.replace(/(?!\d)\p{Nd}/gu, asciiDigit);
+
 /** Digits of all scripts as ASCII has them, and one sign for each purpose: spaces group, ٫ separates decimals. */
 function ascii(typed) {
-  return typed.trim().replace(/(?!\d)\p{Nd}/gu, asciiDigit).replace(/[\s'’٬]/g, ' ').replace(/[，،]/g, ',').replace(/[．。]/g, '.');
+  return asciiDigits(typed.trim()).replace(/[\s'’٬]/g, ' ').replace(/[，،]/g, ',').replace(/[．。]/g, '.');
 }
 
 /**

@@ -1,6 +1,7 @@
 // The dialog that sends money out: it says what was understood, and asks once before the money is gone.
 
 import { allowedAddresses } from './address-book.js';
+import { bankCodeOf, splitBankCode, withBankCode } from './bank-codes.js';
 import { isToBank, unitNote } from './bank.js';
 import { exchangeClock } from './clock.js';
 import { DECIMALS, editable, read, show, text, units } from './decimal.js';
@@ -54,6 +55,8 @@ export async function withdraw(asset, { api, account, session, news }) {
     notify(t`Your address book has no valid ${asset} address yet. Add one under Security and API keys.`, 'error');
     return;
   }
+  const isBank = facts.networks?.length === 0 && isToBank(asset);
+  const bankCode = isBank && rules.beneficiary && bankCodeOf(asset);
   const rest = account.available(asset) - units(rules.fee);
   const most = text(rest > 0n ? rest : 0n);
   const chosen = () => (networks.length > 1 ? networks.find(({ network }) => network === form.elements.network.value) : networks[0]);
@@ -106,20 +109,30 @@ export async function withdraw(asset, { api, account, session, news }) {
     }
   };
 
+  const payee = ({ elements }) => {
+    const address = elements.address.value.trim();
+    if (!address) {
+      throw new Error(t`Enter the address that the money goes to.`);
+    }
+    const holder = elements.beneficiary?.value.trim() ?? '';
+    if (rules.beneficiary && !holder && isToBank(asset, address)) {
+      elements.beneficiary.focus();
+      throw new Error(t`Enter the name of the bank account’s holder.`);
+    }
+    try {
+      return withBankCode(bankCode, { address, holder, code: elements['bank-code']?.value ?? '' });
+    } catch (error) {
+      elements['bank-code'].focus();
+      throw error;
+    }
+  };
+
   const send = async (event) => {
     event.preventDefault();
     submit.disabled = true;
     try {
       const amount = understood(form);
-      const address = form.elements.address.value.trim();
-      if (!address) {
-        throw new Error(t`Enter the address that the money goes to.`);
-      }
-      const beneficiary = form.elements.beneficiary?.value.trim() || undefined;
-      if (rules.beneficiary && !beneficiary && isToBank(asset, address)) {
-        form.elements.beneficiary.focus();
-        throw new Error(t`Enter the name of the bank account’s holder.`);
-      }
+      const { address, beneficiary } = payee(form);
       const network = chosen()?.network;
       if (networks.length > 0 && !network) {
         throw new Error(t`Choose the network that the recipient expects.`);
@@ -132,7 +145,7 @@ export async function withdraw(asset, { api, account, session, news }) {
       if (await confirmed(t`Send ${show(amount)} ${asset}?`, t`Send ${show(amount)} ${asset}`, network ? t`To ${address} on ${network}` : t`To ${address}`,
         ...(beneficiary ? [t`Beneficiary: ${beneficiary}`] : []),
         t`With the fee of ${show(rules.fee)} ${asset}, ${show(text(units(amount) + units(rules.fee)))} ${asset} leave your balance. Nobody can bring them back.`)) {
-        await request({ asset, amount, address, beneficiary, network, max_fee: rules.fee, ...await proof(profile, code?.value.trim()) });
+        await request({ asset, amount, address, beneficiary: beneficiary || undefined, network, max_fee: rules.fee, ...await proof(profile, code?.value.trim()) });
       }
     } catch (error) {
       write(problem, error.message);
@@ -149,13 +162,16 @@ export async function withdraw(asset, { api, account, session, news }) {
     form.elements.amount.value = editable(text(payable(units(most))));
     say();
   };
-  /** An entry of the address book brings its beneficiary along. */
+  /** An entry of the address book brings its beneficiary and its bank's code along. */
   const takeBeneficiary = () => {
     if (allowed && rules.beneficiary) {
-      form.elements.beneficiary.value = allowed[form.elements.address.selectedIndex].beneficiary ?? '';
+      const { holder, code } = splitBankCode(bankCode, allowed[form.elements.address.selectedIndex].beneficiary ?? '');
+      form.elements.beneficiary.value = holder;
+      if (bankCode) {
+        form.elements['bank-code'].value = code;
+      }
     }
   };
-  const isBank = facts.networks?.length === 0 && isToBank(asset);
   const form = h('form', { onsubmit: send, oninput: say, novalidate: true, autocomplete: 'off' },
     // None is chosen beforehand: the same address exists on each, and what goes to the wrong one may be lost.
     networks.length > 1 && field('network', t`Network`, h('select', { onchange: say }, h('option', { value: '' }, t`Choose…`),
@@ -164,6 +180,7 @@ export async function withdraw(asset, { api, account, session, news }) {
     field('address', isBank ? t`IBAN or account number` : t`Address`, allowed
       ? h('select', { onchange: takeBeneficiary }, ...allowed.map(({ label, address }) => h('option', { value: address }, `${label}: ${address}`)))
       : h('input', { spellcheck: 'false' })),
+    bankCode && field('bank-code', bankCode.label, h('input', { inputmode: 'numeric', dir: 'ltr' })),
     rules.beneficiary && field('beneficiary', isBank ? t`Beneficiary` : t`Beneficiary, for a bank account`, h('input', { maxlength: 140, dir: 'auto', autocomplete: 'name' })),
     h('p', { class: 'hint' }, networks.length === 1 && t`It is sent on the network ${networks[0].network}.`, ' ',
       t`The fee of ${show(rules.fee)} ${asset} is added. The minimum is ${show(rules.minimum)}. Funds sent to a wrong address are lost.`, ' ', unitNote(facts)),

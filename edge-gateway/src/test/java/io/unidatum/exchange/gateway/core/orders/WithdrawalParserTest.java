@@ -40,6 +40,8 @@ class WithdrawalParserTest {
                 .isEqualTo(new WithdrawalRequest(
                         "USD", 100_000_000, Long.MAX_VALUE, "DE89370400440532013000", "Zoë Müller"));
         refused("INVALID_ADDRESS", "{'asset':'USD','amount':1,'address':'DE88370400440532013000','beneficiary':'Z'}");
+        refused("INVALID_ADDRESS", "{'asset':'USD','amount':1,'address':'DEB9370400440532013000','beneficiary':'Z'}");
+        refused("INVALID_ADDRESS", "{'asset':'USD','amount':1,'address':'NL91AbNA0417164301'}");
         refused("INVALID_BENEFICIARY", "{'asset':'USD','amount':1,'address':'1','beneficiary':'Z\\u0000'}");
         refused(
                 "INVALID_BENEFICIARY",

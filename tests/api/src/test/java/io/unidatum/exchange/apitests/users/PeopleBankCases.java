@@ -120,6 +120,37 @@ abstract class PeopleBankCases extends PeopleExchange {
                 == 1);
     }
 
+    @Test
+    @Slow
+    @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+    void shouldWriteARoutingNumberIntoTheBeneficiary() {
+        final Person person = signUp("routing@example.com");
+        person.receive(USD, 100 * UNIT);
+        final Browser browser = browser();
+        browser.size(1366, 680).open("http://localhost:" + PORT + "/");
+        browser.click("#header-log-in");
+        browser.type("#log-in-email", "routing@example.com");
+        browser.type("#log-in-password", PASSWORD + Keys.ENTER);
+        browser.awaitText("account-menu", "routing@example.com");
+        browser.click("#tab-funds");
+        browser.click("[aria-label='Withdraw USD']");
+        browser.type("#withdraw-amount", "2");
+        browser.type("#withdraw-address", "1234 56789");
+        browser.type("#withdraw-beneficiary", "Zoe Miller");
+
+        browser.type("#withdraw-bank-code", "021000012" + Keys.ENTER);
+        browser.awaitText("dialog [role=alert]", "This routing number is mistyped");
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.saveScreenshot("routing-number");
+
+        browser.type("#withdraw-bank-code", "021000021" + Keys.ENTER);
+        browser.awaitText("dialog + dialog", "Beneficiary: Zoe Miller, routing number 021000021");
+        browser.click("dialog + dialog .submit");
+        await().until(() -> number("SELECT count(*) FROM withdrawals WHERE address = '123456789'"
+                        + " AND beneficiary = 'Zoe Miller, routing number 021000021'")
+                == 1);
+    }
+
     private static void instruct(final String text) throws SQLException {
         books.awaitWritten(exchange.commit(TestCommands.recordStateHash()));
         execute("INSERT INTO deposit_instruction_changes (asset_id, text, author) VALUES (%d, %s, 'ana')"

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { bankCodeOf, splitBankCode, withBankCode } from '../../../../trading/bank-codes.js';
+
+/**
+ * @param {string} asset
+ * @param {string} code
+ */
+const payee = (asset, code, address = '1234 5678') => withBankCode(bankCodeOf(asset), { address, holder: 'Zoë', code });
+
+test('a sort code follows the holder, however it is typed', () => {
+  for (const code of ['200000', ' 20-00-00 ', '20 00 00', '20–00–00', '٢٠٠٠٠٠']) {
+    assert.deepEqual(payee('GBP', code), { address: '12345678', beneficiary: 'Zoë, sort code 20-00-00' });
+  }
+});
+
+test('a routing number keeps its leading zero', () => {
+  assert.equal(payee('USD', '0210 0002 1').beneficiary, 'Zoë, routing number 021000021');
+});
+
+test('a mistyped code is refused', () => {
+  for (const code of ['20000', '2000000', '2O0000']) {
+    assert.throws(() => payee('GBP', code), /6 digits/);
+  }
+  for (const code of ['021000012', '21000021', '0210000210', '02100002l']) {
+    assert.throws(() => payee('USD', code), /mistyped/);
+  }
+});
+
+test('without a code, the account and its holder stay as typed', () => {
+  assert.deepEqual(payee('USD', ' ', '021000021 1234'), { address: '021000021 1234', beneficiary: 'Zoë' });
+  assert.deepEqual(payee('EUR', ''), { address: '1234 5678', beneficiary: 'Zoë' });
+});
+
+test('an entry of the address book gives up the code of its currency only', () => {
+  const entry = 'Müller, Zoë, Sort code 20-00-00';
+
+  assert.deepEqual(splitBankCode(bankCodeOf('GBP'), entry), { holder: 'Müller, Zoë', code: '20-00-00' });
+  assert.deepEqual(splitBankCode(bankCodeOf('USD'), entry), { holder: entry, code: '' });
+  assert.deepEqual(splitBankCode(bankCodeOf('EUR'), entry), { holder: entry, code: '' });
+});
