@@ -4,9 +4,11 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Currency;
 import java.util.Objects;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -68,15 +70,17 @@ final class DepositInstructionsAction extends AdminAction implements UsesRunning
                 postgres.connections(data, "exchange-instructions").getConnection()) {
             final String current = Sql.find(connection, CURRENT, row -> row.getString(1), target.assetId());
             final String text = change == null ? current : change.remove ? null : checked(change.text);
+            final String warning = change == null || change.remove ? "" : decimalsWarning(target);
             final String done = text == null
                     ? target.name() + " has no deposit instructions"
-                    : "Customers who deposit " + target.name() + " see these instructions:\n" + text;
+                    : "Customers who deposit " + target.name() + " see these instructions:\n" + text + warning;
             if (!Objects.equals(text, current)) {
                 propose(
                         client,
                         text == null
                                 ? "Remove the deposit instructions of " + target.name()
-                                : "Show customers who deposit " + target.name() + " these instructions:\n" + text);
+                                : "Show customers who deposit " + target.name() + " these instructions:\n" + text
+                                        + warning);
                 beforeChange(client, done);
                 Sql.change(connection, CHANGE, target.assetId(), text, by(), second());
             }
@@ -84,6 +88,24 @@ final class DepositInstructionsAction extends AdminAction implements UsesRunning
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }
+    }
+
+    /** Returns a paragraph to append, or nothing. An asset has eight decimals until an operator changes them. */
+    private static String decimalsWarning(final AssetView asset) {
+        if (asset.decimals() < Decimal8.DECIMALS) {
+            return "";
+        }
+        final String decimals = Currency.getAvailableCurrencies().stream()
+                .filter(currency -> currency.getCurrencyCode().equals(asset.name()) && asset.scale() == 1)
+                .map(Currency::getDefaultFractionDigits)
+                .filter(digits -> digits >= 0)
+                .map(String::valueOf)
+                .findFirst()
+                .orElse("NUMBER");
+        return "\n\n"
+                + Echo.warning(asset.name() + " has 8 decimals, so customers can withdraw amounts that no bank pays. "
+                        + "Change them with 'exchange admin set-asset " + asset.name() + " --decimals " + decimals
+                        + "'");
     }
 
     /** Drops invisible characters, with which an approver and a customer could see different digits. */

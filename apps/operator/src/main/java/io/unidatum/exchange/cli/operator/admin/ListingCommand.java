@@ -20,6 +20,11 @@ abstract class ListingCommand extends ClusterCommand {
 
     /** Prints a result page by page, so that a list of any length fits into the heap. */
     final void print(final StateQuery query, final Consumer<StatePage> printer) {
+        print(query, printer, () -> {});
+    }
+
+    /** Also runs {@code ending} after the last page, which can print the rows that belong at the end. */
+    final void print(final StateQuery query, final Consumer<StatePage> printer, final Runnable ending) {
         final StateSource state =
                 new StateSource(cluster.members(), network.ownHost(), () -> operator.optionalKey(data), () -> 0, null);
         long sequence = 0;
@@ -32,6 +37,7 @@ abstract class ListingCommand extends ClusterCommand {
             printer.accept(page);
             sequence = Math.max(sequence, page.view().sequence());
         }
+        ending.run();
         out().println("(sequence " + sequence + ")");
         out().flush();
     }

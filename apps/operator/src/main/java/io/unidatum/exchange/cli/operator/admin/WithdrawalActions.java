@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
@@ -15,7 +14,7 @@ import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -102,7 +101,11 @@ final class WithdrawalActions {
 
     @Command(
             name = "withdrawals",
-            description = {"Lists open withdrawals, which are held until they are paid.", ListingCommand.ACCESS})
+            description = {
+                "Lists open withdrawals, which are held until they are paid.",
+                "The payable ones come first. Each of the others is below a warning that says why not to pay it.",
+                ListingCommand.ACCESS
+            })
     static final class Listing extends ListingCommand implements UsesRunningSettings {
         @Mixin
         private PostgresSettings postgres;
@@ -112,12 +115,16 @@ final class WithdrawalActions {
 
         @Override
         public Integer call() {
-            printTable(
+            final WithdrawalTable table = new WithdrawalTable(
+                    out(),
+                    spec.commandLine().getErr(),
+                    new Payability(() -> postgres.connections(data, "exchange-withdrawals")));
+            print(
                     account == null
                             ? StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS)
                             : StateQuery.account(account, Detail.WITHDRAWALS),
-                    "WITHDRAWAL -12, ACCOUNT -10, ASSET -6, AMOUNT 20, FEE 14, REQUESTED -27, ADDRESS",
-                    Listing::rows);
+                    table::add,
+                    table::printUnpayable);
             warnOfPauses();
             return 0;
         }
@@ -136,18 +143,6 @@ final class WithdrawalActions {
                 err.println(Echo.warning("PostgreSQL cannot be used, so it is unknown whether payments are paused"));
             }
             err.flush();
-        }
-
-        private static void rows(final StatePage page, final Table table) {
-            page.withdrawals()
-                    .forEach(withdrawal -> table.row(
-                            withdrawal.withdrawalId(),
-                            withdrawal.account(),
-                            page.view().asset(withdrawal.assetId()).name(),
-                            Decimal8.format(withdrawal.amount()),
-                            Decimal8.format(withdrawal.fee()),
-                            Instant.ofEpochSecond(0, withdrawal.requestedTime()),
-                            payee(withdrawal)));
         }
     }
 
@@ -172,7 +167,8 @@ final class WithdrawalActions {
             description = {
                 "Ends an open withdrawal by hand, for assets without a chain. Repeating it has no effect.",
                 "First make sure that the ledger adapter is not paying it: the exchange does not pay what is "
-                        + "ended here."
+                        + "ended here.",
+                "With --completed, it warns if 'exchange admin withdrawals' does not list the withdrawal as payable."
             },
             footer = {
                 "",
@@ -209,30 +205,47 @@ final class WithdrawalActions {
                 throw new UserError("a failed withdrawal has no network fee: leave out --network-fee");
             }
             final ExchangeView view = view();
-            final WithdrawalView withdrawal = state().withdrawal(id).orElse(null);
-            if (withdrawal == null) {
+            final OpenWithdrawal open = OpenWithdrawal.of(
+                            state().read(StateQuery.of(Scope.OWNER_OF_WITHDRAWAL, id, Detail.WITHDRAWALS)))
+                    .filter(each -> each.id() == id)
+                    .findFirst()
+                    .orElse(null);
+            if (open == null) {
                 reportEnded();
                 return;
             }
-            final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " "
-                    + view.asset(withdrawal.assetId()).name() + " of account " + withdrawal.account();
-            propose(
-                    client,
-                    (end.failed ? "Mark as not paid: " : "Mark as paid: ") + what + beneficiaryLine(withdrawal));
+            final WithdrawalView withdrawal = open.terms();
+            final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " " + open.asset()
+                    + " of account " + withdrawal.account();
             if (end.failed) {
+                propose(client, "Mark as not paid: " + what + beneficiaryLine(withdrawal));
                 applyAndReport(
                         client,
                         WithdrawalRequests.fail(withdrawal, reasonForCustomer(reason)),
                         what + " has failed; amount and fee are available again");
             } else {
-                final PaymentId payment = payment();
-                final long cost = cost();
-                applyAndReport(
-                        client,
-                        WithdrawalRequests.complete(withdrawal, payment, cost, reason(reason)),
-                        what + " is completed, " + payment.describe() + ", network fee "
-                                + Echo.amount(cost, view.asset(withdrawal.assetId())));
+                complete(client, open, view.asset(withdrawal.assetId()), what);
             }
+        }
+
+        /** An obstacle only warns, because the bank may have paid already, and the books must then say so. */
+        private void complete(
+                final OperatorClient client, final OpenWithdrawal open, final AssetView asset, final String what) {
+            final PaymentId payment = payment();
+            final long cost = cost();
+            final String obstacles =
+                    PaymentObstacle.describe(new Payability(() -> postgres.connections(data, "exchange-withdrawal"))
+                            .obstacles(List.of(open))
+                            .get(id));
+            propose(
+                    client,
+                    "Mark as paid: " + what + beneficiaryLine(open.terms())
+                            + (obstacles.isEmpty() ? "" : "\n" + PaymentObstacle.NOT_PAYABLE + obstacles));
+            applyAndReport(
+                    client,
+                    WithdrawalRequests.complete(open.terms(), payment, cost, reason(reason)),
+                    what + " is completed, " + payment.describe() + ", network fee " + Echo.amount(cost, asset),
+                    obstacles.isEmpty() ? List.of() : List.of(Echo.warning("it was not payable: " + obstacles)));
         }
 
         /** Only an exact repeat succeeds: another reference may mean that the withdrawal was paid twice. */
@@ -277,7 +290,7 @@ final class WithdrawalActions {
         return withdrawal.beneficiary().isEmpty() ? "" : "\n" + AdminRunner.PAYEE + payee(withdrawal);
     }
 
-    private static String payee(final WithdrawalView withdrawal) {
+    static String payee(final WithdrawalView withdrawal) {
         return withdrawal.address() + (withdrawal.beneficiary().isEmpty() ? "" : " (" + withdrawal.beneficiary() + ")");
     }
 

@@ -1,0 +1,28 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.state.StatePage;
+import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import java.util.stream.Stream;
+
+/**
+ * What the cluster knows about an open withdrawal. Unlike the page that it was read from, it may be kept.
+ *
+ * @param sequence the sequence of the state that it was read from.
+ */
+public record OpenWithdrawal(WithdrawalView terms, String asset, AccountStatus accountStatus, long sequence) {
+    /** Returns the withdrawals of a page whose query has requested them. */
+    public static Stream<OpenWithdrawal> of(final StatePage page) {
+        return page.withdrawals()
+                .map(terms -> new OpenWithdrawal(
+                        terms,
+                        page.view().asset(terms.assetId()).name(),
+                        page.view().account(terms.account()).effectiveStatus(),
+                        page.view().sequence()));
+    }
+
+    /** Returns the withdrawal's id. */
+    public long id() {
+        return terms.withdrawalId();
+    }
+}
