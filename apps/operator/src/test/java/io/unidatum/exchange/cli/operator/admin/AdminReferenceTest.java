@@ -1,0 +1,95 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.unidatum.exchange.cli.operator.OperatorCommandLine;
+import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.testing.Repository;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Keeps the manual's reference of {@code exchange admin} equal to the commands' own help. */
+class AdminReferenceTest {
+    private static final String COMMAND = "./mvnw -pl apps/operator -am verify -Dtest=AdminReferenceTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dreference.update=true";
+
+    private static final String EXAMPLE = "Example: ";
+
+    private static final String INTRODUCTION = """
+            # Reference of exchange admin
+
+            This page lists every action with its arguments. It is generated from the actions' `--help`.
+            [Administration](administration.md) explains the usual tasks. Each action also takes the
+            [settings](../configuration.md) that locate the cluster, the operator's key and PostgreSQL.
+            An action that is rejected says why, and exits with 1.
+            """;
+
+    @Test
+    void shouldDescribeEveryAction() throws IOException {
+        final CommandLine admin = OperatorCommandLine.of(SettingSource.load(Map.of(), new String[0]), "admin")
+                .getSubcommands()
+                .get("admin");
+        final String reference = actions(admin)
+                .sorted(Comparator.comparing(CommandSpec::qualifiedName))
+                .map(AdminReferenceTest::section)
+                .collect(Collectors.joining("", INTRODUCTION, ""));
+        final Path file = Repository.file("docs/operators/admin-reference.md");
+        if (Boolean.getBoolean("reference.update")) {
+            Files.writeString(file, reference);
+        }
+
+        assertThat(file)
+                .as("regenerate it with: " + COMMAND)
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(reference);
+    }
+
+    private static Stream<CommandSpec> actions(final CommandLine parent) {
+        return parent.getSubcommands().values().stream()
+                .distinct()
+                .flatMap(action -> Stream.concat(Stream.of(action.getCommandSpec()), actions(action)))
+                .filter(action -> !action.usageMessage().hidden());
+    }
+
+    private static String section(final CommandSpec action) {
+        final ActionForm form = ActionForm.of(action);
+        final StringBuilder text = new StringBuilder("\n## " + form.name() + "\n");
+        text.append(escaped(String.join(" ", form.description()))).append('\n');
+        final List<ActionForm.Field> fields = form.fields().stream()
+                .filter(field -> !field.name().startsWith("--")
+                        || !action.findOption(field.name()).hidden())
+                .toList();
+        if (!fields.isEmpty()) {
+            text.append("\n| argument | meaning |\n|---|---|\n");
+            fields.forEach(field -> text.append(row(action, field)));
+        }
+        final String examples = Stream.of(action.usageMessage().footer())
+                .filter(line -> line.startsWith(EXAMPLE))
+                .map(line -> line.substring(EXAMPLE.length()).replace("%%", "%") + "\n")
+                .collect(Collectors.joining());
+        return text + (examples.isEmpty() ? "" : "\n```\n" + examples + "```\n");
+    }
+
+    private static String row(final CommandSpec action, final ActionForm.Field field) {
+        final boolean isOption = field.name().startsWith("--");
+        final String value = isOption && !field.flag()
+                ? " " + action.findOption(field.name()).paramLabel()
+                : "";
+        final String usage = field.required() ? field.name() + value : "[" + field.name() + value + "]";
+        return "| `" + usage.replace("|", "\\|") + "` | " + escaped(field.description()) + " |\n";
+    }
+
+    private static String escaped(final String text) {
+        return text.replaceAll("[|<*]", "\\\\$0");
+    }
+}
