@@ -1093,6 +1093,18 @@ COMMENT ON COLUMN deposits.amount IS 'Asset units, 10^-8';
 COMMENT ON COLUMN deposits.reference IS 'The payment''s reference, as people read it';
 COMMENT ON COLUMN deposits.label IS 'What kind of payment it is, such as the name of an airdrop';
 
+CREATE TABLE desk.column_meanings (
+  change_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  layout text NOT NULL,
+  meanings text NOT NULL,
+  author text NOT NULL,
+  stated_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (change_id)
+);
+COMMENT ON TABLE desk.column_meanings IS 'The newest row of a layout applies. The earlier rows are needed to recognise the payments that were credited with them';
+COMMENT ON COLUMN desk.column_meanings.layout IS 'SHA-256 of the headings, in hex';
+COMMENT ON COLUMN desk.column_meanings.meanings IS 'By column number, such as 3=amount;5=direction:k';
+
 CREATE TABLE desk.imported_payments (
   deposit_id bytea NOT NULL,
   account_id bigint NOT NULL,
@@ -1102,13 +1114,20 @@ CREATE TABLE desk.imported_payments (
   file_hash text NOT NULL,
   line bigint NOT NULL,
   author text NOT NULL,
+  payer text,
+  layout text,
+  reading text,
   PRIMARY KEY (deposit_id)
 );
 CREATE INDEX imported_payments_account ON desk.imported_payments USING btree (account_id, amount, paid_on);
+CREATE INDEX imported_payments_period ON desk.imported_payments USING btree (layout, paid_on) WHERE layout IS NOT NULL;
 COMMENT ON TABLE desk.imported_payments IS 'The row that each imported deposit comes from. It is written first: only deposits says whether it was credited';
 COMMENT ON COLUMN desk.imported_payments.amount IS 'Asset units, 10^-8';
 COMMENT ON COLUMN desk.imported_payments.paid_on IS 'The date in the file; null if it has none';
 COMMENT ON COLUMN desk.imported_payments.file_hash IS 'SHA-256, in hex';
+COMMENT ON COLUMN desk.imported_payments.payer IS 'As the statement names the payer; null if it does not';
+COMMENT ON COLUMN desk.imported_payments.layout IS 'As in column_meanings; null if imported before version 0.6.0';
+COMMENT ON COLUMN desk.imported_payments.reading IS 'The stated meanings, or camt.053; empty or null if the file was read by its headings alone';
 
 CREATE TABLE desk.names (
   account_id bigint NOT NULL,

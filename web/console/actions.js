@@ -5,11 +5,15 @@ import { field as textField, form } from '../forms.js';
 import { dialog } from '../dialog.js';
 import { ask } from './ask.js';
 import { control } from './fields.js';
+import { askWithProgress } from './import-progress.js';
+import { importReview } from './import-review.js';
 import { refresh } from './live.js';
 import { facts, hint, section } from './table.js';
 import { TOPICS, plain, worded } from './words.js';
 
 const REASON = '--reason';
+/** The line of an effect that says why a withdrawal should not be paid. The process wants it back as a confirmation. */
+const NOT_PAYABLE = /^Not payable: .*/m;
 /** They choose what the other fields are about. */
 const KEYS = ['SYMBOL', 'ASSET', 'ACCOUNT', '--instrument', '--like'];
 /** Of these actions the form needs nothing but itself, so it opens while the cluster is away. */
@@ -116,6 +120,8 @@ function valueOf(each) {
   }
 }
 
+const outcome = (result, waiting) => (waiting ? `Request ${waiting} is waiting for a second person to approve it.` : result);
+
 const inWords = (promise) => promise.catch((error) => Promise.reject(new Error(plain(error.message))));
 
 async function open(action, given, options) {
@@ -143,21 +149,62 @@ async function open(action, given, options) {
     if (/^\d+$/.test(wish.values.ASSET)) {
       wish.values.ASSET = `name:${wish.values.ASSET}`;
     }
+    if (action.name === 'import') {
+      importing = importing?.upload === upload ? importing : { upload, stated: new Map() };
+      await reviewImport(wish);
+      return;
+    }
     const { command, effect, second } = await inWords(ask('POST', 'actions/show', wish));
     if (!action.reason) {
       tell(effect);
       return;
     }
-    const perform = async () => {
-      const { result, waiting } = await inWords(ask('POST', 'actions/perform', wish));
-      tell(waiting ? `Request ${waiting} is waiting for a second person to approve it.` : result);
+    const obstacles = action.name === 'end-withdrawal' && effect.match(NOT_PAYABLE)?.[0];
+    const perform = async ({ confirmed }) => {
+      const { result, waiting } = await inWords(ask('POST', 'actions/perform', { ...wish, values: { ...wish.values, confirmed } }));
+      tell(outcome(result, waiting));
     };
     const changes = changed.map(([{ name, label, say }, value]) => [label, state.now[name] ? `${say(state.now[name])} → ${say(value)}` : say(value)]);
     const confirm = form(second ? 'Request approval' : 'Confirm', perform, hint('Nothing has been done yet. The effect will be:'), ...effectOf(effect),
+      obstacles && h('label', { class: 'check problem' }, h('input', { type: 'checkbox', id: 'confirmed', name: 'confirmed', value: obstacles, required: true }),
+        'Mark it as paid, although it is not payable'),
       facts('sums', [...settled, ...changes, ['Reason', wish.reason], second && ['Needs a second person', second]]),
       h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
-    confirm.querySelector('.submit').classList.toggle('stops', Boolean(action.stops));
+    confirm.querySelector('.submit').classList.toggle('stops', Boolean(action.stops || obstacles));
     present(confirm);
+  };
+  // The meanings of columns belong to one file, and outlast a return to the form.
+  let importing;
+  const reviewImport = async (typed) => {
+    const { stated } = importing;
+    const wish = { ...typed, values: { ...typed.values, '--column': [...stated].map((each) => each.join('=')).join(';') } };
+    try {
+      importing.shown = await inWords(ask('POST', 'actions/show', wish));
+    } catch (error) {
+      if (stated.size === 0) {
+        throw error;
+      }
+      importing.shown = { ...importing.shown, effect: 'The file cannot be read with these meanings', review: { ...importing.shown.review, stops: [error.message], notes: [], rows: [] } };
+    }
+    const { command, effect, second, review: preview, owners } = importing.shown;
+    const restate = async (column, meaning) => {
+      stated.set(column, meaning);
+      content.inert = true;
+      const scrolled = content.querySelector('[aria-label=Columns]').scrollTop;
+      await reviewImport(typed).finally(() => { content.inert = false; });
+      content.querySelector('[aria-label=Columns]').scrollTop = scrolled;
+      content.querySelector(`#column-${column}`).focus();
+    };
+    const perform = async (fields, element) => {
+      const { result, waiting } = await inWords(askWithProgress(element, 'actions/perform', wish));
+      tell(outcome(result, waiting));
+    };
+    const confirm = form(second ? 'Request approval' : 'Confirm', perform, hint('Nothing has been done yet. The effect will be:'), ...effectOf(effect.split('\n')[0]),
+      ...importReview(preview, owners, stated, restate), facts('sums', [['Reason', wish.reason], second && ['Needs a second person', second]]),
+      h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
+    confirm.querySelector('.submit').disabled = preview.stops.length > 0;
+    content.replaceChildren(confirm);
+    confirm.querySelector('.submit:enabled, #edit:has(~ .submit:disabled)').focus({ preventScroll: true });
   };
   const tell = (result) => {
     present(h('div', { class: 'stack' }, h('pre', { role: 'status', id: 'result', class: !result.includes('\n') && 'effect' }, complete(result)),

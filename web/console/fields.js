@@ -142,7 +142,7 @@ const MAX_FILE_BYTES = 2 * 1024 * 1024;
 
 /** Its value is the file's name. The content goes along as bytes, because only the process can tell their encoding. */
 function file() {
-  const chooser = h('input', { type: 'file', accept: '.csv,.tsv,.txt,text/csv' });
+  const chooser = h('input', { type: 'file', accept: '.csv,.tsv,.txt,.xml,.053,text/csv' });
   const get = () => {
     if (chooser.files[0]?.size > MAX_FILE_BYTES) {
       throw new Error('The file is larger than 2 MiB: split it between two days.');

@@ -5,6 +5,7 @@ import { form } from '../forms.js';
 import { dialog } from '../dialog.js';
 import { complete, effectOf, offer } from './actions.js';
 import { ask, me, seesCustomers } from './ask.js';
+import { askWithProgress } from './import-progress.js';
 import { live, refresh } from './live.js';
 import { accountLink, ageOf, amount, button, capital, facts, hint, label, linked, menu, table, timeOf } from './table.js';
 import { plain } from './words.js';
@@ -12,8 +13,10 @@ import { plain } from './words.js';
 const KINDS = { 'second-factor': 'Reset the second factor', email: 'Change the e-mail address', close: 'Close the account' };
 
 function decide(what, request) {
-  const send = async () => {
-    const { result } = await ask('POST', `actions/${what}`, { id: request.id }).finally(refresh);
+  const send = async (fields, element) => {
+    const [path, body] = [`actions/${what}`, { id: request.id }];
+    const isImport = what === 'approve' && request.command.startsWith('exchange admin import ');
+    const { result } = await (isImport ? askWithProgress(element, path, body) : ask('POST', path, body)).finally(refresh);
     box.close();
     if (result?.includes('\n')) {
       // Something to keep, such as a link or a secret.

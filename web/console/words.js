@@ -148,9 +148,9 @@ const ACTIONS = {
   adjust: { topic: 'Money', title: 'Correct a balance', fields: { AMOUNT: ['Correction', '', 'SIGNED'], '--id': ['Reference', 'Each is used only once, so that repeating the correction does no harm. The customer sees it.'] } },
   import: {
     topic: 'Money', title: 'Import payments', about: 'Credits a bank’s statement or an airdrop. You see every row first, and none is credited twice.', always: { '--credit': 'true' },
-    fields: { FILE: ['File', 'CSV, with at most 10,000 rows. Rows are matched by the customer’s reference, or by a column named “account”.'],
+    fields: { FILE: ['File', 'camt.053 or CSV, with at most 10,000 rows. Rows are matched by the customer’s reference, or by a column named “account”.'],
       '--label': ['Label', 'Customers see it. Empty: “Bank transfer”. A file without dates or references needs one, and is credited once per label.'],
-      '--decimal-mark': ['Decimal mark', ''], '--date-order': ['Date order', ''], '--credit': ['', '', 'HIDDEN'] },
+      '--decimal-mark': ['Decimal mark', ''], '--date-order': ['Date order', ''], '--column': ['', '', 'HIDDEN'], '--credit': ['', '', 'HIDDEN'] },
     none: { '--decimal-mark': 'As the file shows', '--date-order': 'As the file shows' },
     choices: { point: 'Point: 1,234.50', comma: 'Comma: 1.234,50', day: 'Day first: 31/01/2027', month: 'Month first: 01/31/2027' },
   },

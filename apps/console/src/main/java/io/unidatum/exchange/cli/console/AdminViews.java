@@ -1,6 +1,10 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.OpenWithdrawal;
+import io.unidatum.exchange.cli.operator.admin.Payability;
+import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.AccountView;
@@ -22,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Builds the JSON views of markets, accounts and withdrawals for the operators' page. Stateless. */
@@ -208,26 +213,31 @@ final class AdminViews {
         return row;
     }
 
-    static List<Map<String, Object>> withdrawals(final StateSource state, final boolean withNames) {
-        final StatePage page = state.read(
-                StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS));
-        return page.withdrawals()
-                .limit(MAX_ROWS)
-                .map(withdrawal -> withdrawal(page.view(), withdrawal, withNames))
+    static List<Map<String, Object>> withdrawals(final AdminRunner runner, final boolean withNames) {
+        final StateQuery query =
+                StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS);
+        final List<OpenWithdrawal> open = runner.read(
+                state -> OpenWithdrawal.of(state.read(query)).limit(MAX_ROWS).toList());
+        final Map<Long, Set<PaymentObstacle>> obstacles = new Payability(runner::database).obstacles(open);
+        return open.stream()
+                .map(each -> withdrawal(each, obstacles.get(each.id()), withNames))
                 .toList();
     }
 
     private static Map<String, Object> withdrawal(
-            final ExchangeView view, final WithdrawalView withdrawal, final boolean withName) {
+            final OpenWithdrawal open, final Set<PaymentObstacle> obstacles, final boolean withName) {
+        final WithdrawalView withdrawal = open.terms();
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", Long.toString(withdrawal.withdrawalId()));
         row.put("account", Long.toString(withdrawal.account()));
-        row.put("asset", view.asset(withdrawal.assetId()).name());
+        row.put("asset", open.asset());
         row.put("amount", Decimal8.format(withdrawal.amount()));
         row.put("fee", Decimal8.format(withdrawal.fee()));
         row.put("address", withdrawal.address());
         row.put("beneficiary", withName ? withdrawal.beneficiary() : "");
         row.put("requested", TimeUnit.NANOSECONDS.toMillis(withdrawal.requestedTime()));
+        row.put("payable", obstacles.isEmpty());
+        row.put("obstacles", obstacles.stream().map(PaymentObstacle::text).toList());
         return row;
     }
 

@@ -4,7 +4,9 @@ import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.ImportReview;
 import io.unidatum.exchange.cli.operator.admin.Movement;
+import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +21,9 @@ import java.util.Map;
 final class ApprovalService {
     private static final int MAX_REASON_LENGTH = 300;
     private static final int MAX_JOURNAL_REASON_LENGTH = 64;
+
+    /** The form value with which an operator confirms the effect's line that calls a withdrawal not payable. */
+    private static final String CONFIRMED = "confirmed";
 
     private final Object movementLock = new Object();
     private final ConsoleActions actions;
@@ -43,6 +48,9 @@ final class ApprovalService {
     /** The preview of an action. {@code second} is the reason why it needs approval, or null if it needs none. */
     record Preview(String command, String effect, String second) {}
 
+    /** A preview with the table of an import, which is null for other actions. Only the preview may be stored. */
+    record Review(Preview preview, ImportReview table) {}
+
     /** Either the output of an executed action or the id of the request that awaits approval. */
     record Outcome(String result, Long waiting) {}
 
@@ -60,15 +68,17 @@ final class ApprovalService {
                 .toList();
     }
 
-    Preview show(final ConsoleUser person, final ActionRequest wish) {
+    Review show(final ConsoleUser person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
-        return shown(person.name(), wish, plan(person.name(), wish));
+        final AdminRunner.Plan plan = plan(person.name(), wish);
+        return new Review(shown(person.name(), wish, plan), plan.review());
     }
 
     Outcome perform(final ConsoleUser person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         checkReason(wish);
         final AdminRunner.Plan plan = plan(person.name(), wish);
+        requireConfirmation(person.name(), wish, plan);
         if (plan.movement() == null) {
             return decide(person.name(), wish, plan);
         }
@@ -76,6 +86,23 @@ final class ApprovalService {
         synchronized (movementLock) {
             return decide(person.name(), wish, plan);
         }
+    }
+
+    /** A confirmation repeats the obstacles, so it does not cover one that has arisen since the operator's review. */
+    private void requireConfirmation(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
+        final String obstacles = plan.effect()
+                .lines()
+                .filter(line -> wish.action().equals("end-withdrawal") && line.startsWith(PaymentObstacle.NOT_PAYABLE))
+                .findFirst()
+                .orElse(null);
+        if (obstacles == null) {
+            return;
+        }
+        if (!obstacles.equals(wish.values().get(CONFIRMED))) {
+            throw new RequestRefusal(409, "CONFIRMATION_NEEDED", obstacles + ". Review it again, and confirm this");
+        }
+        audit.note(
+                person, "confirmed the payment of withdrawal " + wish.values().get("ID") + ". " + obstacles);
     }
 
     private Outcome decide(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {

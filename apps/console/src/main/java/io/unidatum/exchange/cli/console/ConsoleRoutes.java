@@ -3,12 +3,14 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.ImportReview;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Maps the methods and paths of the operators' API to their handlers. Thread safe. */
 final class ConsoleRoutes {
@@ -20,6 +22,9 @@ final class ConsoleRoutes {
     private final NamedQueries queries;
     private final CustomerService customers;
     private final RevenueService revenue;
+
+    /** The preview of an import. {@code owners} has the names and e-mail addresses of the accounts in its rows. */
+    record ShownImport(String command, String effect, String second, ImportReview review, Object owners) {}
 
     ConsoleRoutes(
             final AdminRunner runner,
@@ -77,8 +82,7 @@ final class ConsoleRoutes {
         routes.put("GET /api/checks", customers::checks);
         routes.put(
                 "GET /api/withdrawals",
-                call -> runner.read(
-                        state -> AdminViews.withdrawals(state, call.person().seesCustomers())));
+                call -> AdminViews.withdrawals(runner, call.person().seesCustomers()));
         routes.put(
                 "GET /api/deposit-instructions",
                 call -> queries.query(call.person(), List.of("deposit-instructions"), Map.of()));
@@ -91,7 +95,8 @@ final class ConsoleRoutes {
                                 .map(AuditLog.Entry::withoutCustomers)
                                 .toList());
         routes.put("GET /api/actions", call -> approvals.offered(call.person()));
-        routes.put("POST /api/actions/show", call -> approvals.show(call.person(), call.actionRequest()));
+        routes.put("POST /api/actions/show", this::show);
+        routes.put("GET /api/actions/progress", call -> runner.importProgress());
         routes.put("POST /api/actions/perform", call -> approvals.perform(call.person(), call.actionRequest()));
         routes.put("POST /api/actions/approve", call -> approvals.approve(call.person(), call.number("id")));
         routes.put("POST /api/actions/refuse", call -> {
@@ -99,6 +104,20 @@ final class ConsoleRoutes {
             return Map.of();
         });
         return routes;
+    }
+
+    private Object show(final Call call) {
+        final ApprovalService.Review review = approvals.show(call.person(), call.actionRequest());
+        if (review.table() == null) {
+            return review.preview();
+        }
+        final Stream<String> accounts = review.table().rows().stream().map(ImportReview.Row::account);
+        return new ShownImport(
+                review.preview().command(),
+                review.preview().effect(),
+                review.preview().second(),
+                review.table(),
+                customers.payees(call.person(), accounts));
     }
 
     private List<Map<String, Object>> approvals(final Call call) {

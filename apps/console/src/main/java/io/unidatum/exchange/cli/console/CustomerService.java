@@ -56,16 +56,23 @@ final class CustomerService {
         auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
             inRecords(call.person(), text).values().forEach(hits::addAll);
-            final String accounts = hits.stream()
-                    .map(hit -> (String) hit.get("account"))
-                    .filter(Objects::nonNull)
-                    .collect(Collectors.joining(",", "{", "}"));
-            response.putAll(queries.query(call.person(), List.of("names", "emails"), Map.of("accounts", accounts)));
+            response.putAll(owners(call.person(), hits.stream().map(hit -> (String) hit.get("account"))));
         } catch (final RequestRefusal | UserError ex) {
             response.put("problem", ex.getMessage());
         }
         response.put("accounts", runner.read(state -> AdminViews.accounts(state, hits)));
         return response;
+    }
+
+    /** Returns the names and e-mail addresses of the accounts that an import names. */
+    Map<String, List<Map<String, Object>>> payees(final ConsoleUser person, final Stream<String> accounts) {
+        auditAccess(person, "previewed an import");
+        return owners(person, accounts);
+    }
+
+    private Map<String, List<Map<String, Object>>> owners(final ConsoleUser person, final Stream<String> accounts) {
+        final String array = accounts.filter(Objects::nonNull).distinct().collect(Collectors.joining(",", "{", "}"));
+        return queries.query(person, List.of("names", "emails"), Map.of("accounts", array));
     }
 
     private Map<String, List<Map<String, Object>>> inRecords(final ConsoleUser person, final String text) {

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -119,6 +120,7 @@ class ConsoleApiTest {
         exchange.trade(List.of(
                 requestWithdrawal(1001, USD, 20 * ONE, "DE03"), requestWithdrawal(1001, USD, 20 * ONE, "DE03")));
         final long id = exchange.number("SELECT max(withdrawal_id) FROM withdrawals");
+        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, 'accepted', '', 'checks')".formatted(id - 1));
 
         for (final String request : List.of(failure.formatted(id), payment.formatted(id - 1))) {
             assertThat(tom.post("actions/perform", request).text("result")).contains("(sequence ");
@@ -126,6 +128,43 @@ class ConsoleApiTest {
         }
         assertThat(exchange.number("SELECT max(withdrawal_id) FROM withdrawals WHERE reason = 'wrong IBAN'"))
                 .isEqualTo(id);
+    }
+
+    @Test
+    void shouldMarkAnUnpayableWithdrawalAsPaidOnlyIfItsObstaclesAreConfirmed() throws Exception {
+        final Operator una = Operator.enrol("una", Role.TREASURY);
+        final long id = withdraw(20, "waiting");
+        final String payment = "'ID': '" + id + "', '--completed': 'wire-4'";
+
+        assertThat(una.get("withdrawals")).anySatisfy(row -> assertThat(row.toString())
+                .contains("\"id\":\"" + id + "\"", "\"payable\":false,\"obstacles\":[\"the check is waiting\"]"));
+        assertThat(una.perform("end-withdrawal", payment).errorCode()).isEqualTo("CONFIRMATION_NEEDED");
+
+        exchange.execute("UPDATE withdrawal_checks SET state = 'refused' WHERE withdrawal_id = " + id);
+        assertThat(una.perform("end-withdrawal", payment + ", 'confirmed': 'Not payable: the check is waiting'")
+                        .errorCode())
+                .isEqualTo("CONFIRMATION_NEEDED");
+        assertThat(una.perform("end-withdrawal", payment + ", 'confirmed': 'Not payable: the check was refused'")
+                        .text("result"))
+                .contains("is completed");
+        assertThat(una.get("audit").toString())
+                .contains("confirmed the payment of withdrawal " + id + ". Not payable: the check was refused");
+    }
+
+    @Test
+    @Slow
+    void shouldNotApproveAPaymentThatHasBecomeUnpayable() throws Exception {
+        final long id = withdraw(500, "accepted");
+        final String request = Operator.enrol("vic", Role.TREASURY)
+                .perform("end-withdrawal", "'ID': '" + id + "', '--completed': 'wire-5'")
+                .text("waiting");
+        exchange.execute("UPDATE withdrawal_checks SET state = 'refused' WHERE withdrawal_id = " + id);
+
+        assertThat(Operator.enrol("wes", Role.TREASURY)
+                        .post("actions/approve", "{\"id\": " + request + "}")
+                        .body()
+                        .toString())
+                .contains("its effect has changed", "Not payable: the check was refused");
     }
 
     @Test
@@ -206,6 +245,14 @@ class ConsoleApiTest {
                 {"action": "deposit", "values": {"ACCOUNT": "1002", "ASSET": "USD", "AMOUNT": "6", "--id": "WIRE A"}}
                 """;
         assertThat(ida.post("actions/show", deposit).text("effect")).contains("is similar to \"Wire-A\"");
+    }
+
+    /** Requests a withdrawal, records its check, and returns its id. */
+    private static long withdraw(final long dollars, final String check) throws SQLException {
+        exchange.trade(List.of(requestWithdrawal(1001, USD, dollars * ONE, "DE03")));
+        final long id = exchange.number("SELECT max(withdrawal_id) FROM withdrawals");
+        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, '%s', '', 'checks')".formatted(id, check));
+        return id;
     }
 
     private static String dollarsOf(final JsonNode account) {

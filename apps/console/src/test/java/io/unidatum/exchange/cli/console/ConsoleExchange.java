@@ -14,6 +14,7 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.web.Brand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -93,6 +94,10 @@ final class ConsoleExchange implements AutoCloseable {
                         "http://127.0.0.1:" + prometheus.getAddress().getPort()),
                 new OperatorConsole.Rules(Map.of("USD", 100 * ONE), false),
                 new Passwords(64));
+    }
+
+    void block(final long account) {
+        exchange.commit(TestCommands.setAccount(account, AccountStatus.BLOCKED));
     }
 
     void stopNode() {

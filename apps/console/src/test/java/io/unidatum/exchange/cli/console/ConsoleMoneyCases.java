@@ -5,6 +5,7 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -123,9 +124,44 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.awaitText("#notices", "The withdrawal " + (first + 2) + " is accepted");
         browser.click("#to-money");
         awaitRow("withdrawal " + (first + 2) + " Accepted gil");
-        Awaitility.await().until(() -> exchange.number("SELECT count(transaction_id) FROM withdrawals") == 1);
+        Awaitility.await()
+                .until(() ->
+                        exchange.number("SELECT count(transaction_id) FROM withdrawals WHERE account_id = 1005") == 1);
         find("wire-2");
         awaitRow("1005 – Withdrawal " + first);
+    }
+
+    @Test
+    void shouldKeepUnpayableWithdrawalsApartAndAskBeforeMarkingOneAsPaid() throws SQLException {
+        exchange.trade(List.of(
+                requestWithdrawal(1009, USD, 11 * ONE, "DE03"), requestWithdrawal(1009, USD, 12 * ONE, "DE03")));
+        final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1009");
+        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, 'accepted', '', 'checks')".formatted(first));
+        enter("kai", Role.TREASURY);
+        browser.click("#to-money");
+
+        browser.awaitText("#payable", "11 USD");
+        assertThat(browser.text("#payable")).doesNotContain("12 USD");
+        assertThat(browser.text("#unpayable")).contains("12 USD", "The check has not been made yet");
+        assertThat(browser.findings("#view")).isEmpty();
+        browser.saveScreenshot("withdrawals");
+
+        exchange.block(1009);
+        browser.awaitText("#unpayable", "The account is blocked");
+        assertThat(browser.text("#payable")).doesNotContain("11 USD");
+        choose("withdrawal-" + first, "mark-as-paid");
+        browser.type("#field-completed", "wire-11");
+        review("the bank had paid it");
+        assertThat(browser.text("dialog")).contains("Not payable: the account is blocked");
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.saveScreenshot("unpayable");
+
+        browser.press(Keys.ENTER);
+        assertThat(browser.run("return document.activeElement.id")).isEqualTo("confirmed");
+        browser.click("#confirmed");
+        browser.click("dialog .submit");
+        browser.awaitText("#result", "of 11 USD of account 1009 is completed");
+        browser.press(Keys.ENTER);
     }
 
     @Test
@@ -141,7 +177,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.attach("#field-file", file);
         browser.type("#field-label", "Welcome");
         review("welcome gift");
-        assertThat(browser.text("dialog")).contains("Credit 1 payment, 1.5 USD", "there is no account 7777");
+        assertThat(browser.text("dialog")).contains("Credit 1 payment, 1.5 USD", "There is no account 7777");
         assertThat(browser.findings("dialog")).isEmpty();
         browser.saveScreenshot("import");
         carryOut("Credited 1 payment");
@@ -157,6 +193,44 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.click("#to-money");
         awaitRow("USD " + MARKUP);
         browser.saveScreenshot("money");
+    }
+
+    @Test
+    void shouldAskForTheMeaningsOfAStatementsColumns() throws IOException {
+        final Path file = Files.writeString(folder.resolve("statement.csv"), """
+                Date;Payer;Description;Amount;Pénznem;D/K
+                2026-12-01;Ann Example;%s;12.50;USD;K
+                2026-12-01;%s;%1$s;4000.00;HUF;K
+                2026-12-02;Bo Example;%1$s;7.00;USD;K
+                2026-12-03;Bo Example;Recall %1$s;7.00;USD;T
+                """.formatted(
+                        CustomerReference.of(1006), '"' + MARKUP.replace("\"", "\"\"") + '"'));
+        enter("ivy", Role.TREASURY);
+        browser.click("#to-money");
+        browser.click("#import-payments");
+        browser.choose("#field-asset", "USD");
+        browser.attach("#field-file", file);
+        review("December");
+        assertThat(browser.text("dialog")).contains("Nothing can be credited yet", "has \"HUF\" in line 3");
+        assertThat(browser.run("return document.querySelector('dialog .submit').disabled"))
+                .isEqualTo(true);
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.saveScreenshot("import-stopped");
+
+        browser.choose("#column-5", "currency");
+        browser.awaitText("#command", "5=currency");
+        browser.choose("#column-6", "direction");
+        browser.awaitText("#command", "6=direction");
+        browser.type("#words-6", "K" + Keys.ENTER);
+        browser.awaitText("dialog", "Credit 1 payment, 12.5 USD");
+
+        assertThat(browser.text("[aria-label=Payments]"))
+                .contains("2026-12-01", "Ann Example", "12.5", "1006", MARKUP, "The debit in line 5 may recall it");
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.saveScreenshot("import-statement");
+        browser.click("dialog .submit");
+        browser.awaitText("#result", "Credited 1 payment, 12.5 USD");
+        browser.press(Keys.ENTER);
     }
 
     private static void decide(final String button, final String result) {

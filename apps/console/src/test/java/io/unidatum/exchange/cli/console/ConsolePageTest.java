@@ -25,7 +25,7 @@ class ConsolePageTest {
     static void start(@TempDir final Path folder) throws IOException {
         ConsoleCases.folder = folder;
         ConsoleCases.browser = Browser.borrow().size(1300, 900);
-        ConsoleCases.exchange = new ConsoleExchange(folder, 8);
+        ConsoleCases.exchange = new ConsoleExchange(folder, 9);
     }
 
     @AfterAll

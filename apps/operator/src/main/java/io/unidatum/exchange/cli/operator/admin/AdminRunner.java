@@ -56,6 +56,7 @@ public final class AdminRunner implements AutoCloseable {
     private final OperatorClient client;
     private final LiveView view;
     private final StateSource state;
+    private volatile ImportProgress importProgress = ImportProgress.IDLE;
 
     /** Creates the runner, which connects in the background once the cluster is reachable. */
     public AdminRunner(
@@ -81,8 +82,14 @@ public final class AdminRunner implements AutoCloseable {
      * @param effect the description shown before execution.
      * @param outcome the same description, phrased as a completed action.
      * @param movement the funds that it moves, or null.
+     * @param review the table of an import, or null.
      */
-    public record Plan(String command, String effect, String outcome, Movement movement) {}
+    public record Plan(String command, String effect, String outcome, Movement movement, ImportReview review) {
+        /** Creates the plan of an action that is not an import. */
+        public Plan(final String command, final String effect, final String outcome, final Movement movement) {
+            this(command, effect, outcome, movement, null);
+        }
+    }
 
     /** A form for each action, in the order of the help. */
     public List<ActionForm> forms() {
@@ -121,12 +128,22 @@ public final class AdminRunner implements AutoCloseable {
                     toShellCommand(words),
                     dryRun.proposalOr(effect),
                     effect,
-                    dryRun.command() == null ? action.movement() : movement(dryRun));
+                    dryRun.command() == null ? action.movement() : movement(dryRun),
+                    review(action));
         } finally {
             view.release();
         }
         final String shown = out.toString().strip();
-        return new Plan(toShellCommand(words), shown, shown, null);
+        return new Plan(toShellCommand(words), shown, shown, null, review(action));
+    }
+
+    private static ImportReview review(final AdminAction action) {
+        return action instanceof ImportAction importing ? importing.review() : null;
+    }
+
+    /** Returns the progress of the import that this process is running. */
+    public ImportProgress importProgress() {
+        return importProgress;
     }
 
     private Movement movement(final DryRunClient dryRun) {
@@ -200,7 +217,8 @@ public final class AdminRunner implements AutoCloseable {
             try {
                 action.upload(
                         Base64.getDecoder().decode(values.getOrDefault(UPLOAD, "")),
-                        Long.parseLong(values.getOrDefault(PLANNED_AMOUNT, Long.toString(Long.MAX_VALUE))));
+                        Long.parseLong(values.getOrDefault(PLANNED_AMOUNT, Long.toString(Long.MAX_VALUE))),
+                        progress -> importProgress = progress);
             } catch (final IllegalArgumentException ex) {
                 throw new UserError("the uploaded file is not in Base64");
             }

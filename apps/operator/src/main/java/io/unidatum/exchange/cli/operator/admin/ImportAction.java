@@ -3,20 +3,19 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.payments.DateOrder;
 import io.unidatum.exchange.cli.operator.payments.DecimalMark;
+import io.unidatum.exchange.cli.operator.payments.Meanings;
 import io.unidatum.exchange.cli.operator.payments.PaymentFile;
 import io.unidatum.exchange.cli.operator.payments.PaymentRow;
+import io.unidatum.exchange.cli.operator.payments.PaymentSource;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
-import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.protocol.StateQuery;
-import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.common.AccountStatus;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,34 +27,32 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code exchange admin import}: credits the payments of a CSV file, each with a deposit of its own. */
+/** {@code exchange admin import}: credits the payments of a CSV or camt.053 file, each with a deposit of its own. */
 @Command(
         name = "import",
         description = {
-            "Credits a CSV file of payments, such as a bank's statement or an airdrop. Without --credit it previews.",
+            "Credits a bank's statement or an airdrop, from a camt.053 or CSV file. Without --credit it previews.",
             "Rows are matched by the customer's reference or by a column named account. Each is credited only once, "
                     + "so you can repeat an import, and statements may overlap. At most 10,000 rows and 2 MiB."
         },
         footer = {
             "",
-            "Example: exchange admin import USD statement.csv",
+            "Example: exchange admin import USD statement.xml",
+            "Example: exchange admin import USD statement.csv --column \"Fee=fee\" --column \"D/K=direction:K\"",
             "Example: exchange admin import DEC airdrop.csv --label \"Spring airdrop\" --credit"
         })
 final class ImportAction extends AdminAction implements UsesRunningSettings {
     private static final String DEFAULT_LABEL = "Bank transfer";
-    private static final int BATCH_SIZE = 32;
-    private static final int SHOWN_HASH_LENGTH = 16;
 
     @Mixin
     private PostgresSettings postgres;
@@ -63,7 +60,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     @Parameters(index = "0", paramLabel = "ASSET", description = "Name or number of the asset")
     private String asset;
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The CSV file")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The camt.053 or CSV file")
     private String file;
 
     @Option(
@@ -85,19 +82,34 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
             description = "day or month, whichever comes first; needed only if the dates do not show it")
     private DateOrder order;
 
+    @Option(
+            names = "--column",
+            paramLabel = "COLUMN=MEANING",
+            split = Meanings.SEPARATOR,
+            hideParamSyntax = true,
+            description = "The meaning of a column, given by its heading or number: amount, credit, debit, fee, "
+                    + "balance, direction, status, type, currency, date, reference, text, account, payer or ignore. "
+                    + "List the marks of credits as in direction:K, and the statuses of booked payments as in "
+                    + "status:Sent,Done. Can be repeated. With --credit, it is kept for all files with this header")
+    private List<String> columns = new ArrayList<>();
+
     @Option(names = "--credit", description = "Credit the payments")
     private boolean credit;
 
     private byte[] uploaded;
     private long maxTotal = Long.MAX_VALUE;
     private Movement movement;
+    private ImportReview review;
+    private Consumer<ImportProgress> progress;
 
     /**
      * Supplies the file's content, so that no local file is read.
      *
      * @param total the most that may be credited, because no more has passed the operators' page's rules.
+     * @param listener is told of the progress instead of the command line.
      */
-    void upload(final byte[] content, final long total) {
+    void upload(final byte[] content, final long total, final Consumer<ImportProgress> listener) {
+        progress = listener;
         uploaded = content.clone();
         maxTotal = total;
     }
@@ -112,6 +124,11 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         return movement;
     }
 
+    /** Returns the preview of a dry run, or null if the file could not be read. */
+    ImportReview review() {
+        return review;
+    }
+
     @Override
     void run(final OperatorClient client) {
         final ExchangeView view = view();
@@ -119,40 +136,126 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         final AssetView target = asset(view, asset);
         final long sequence = view.sequence();
         final byte[] content = uploaded == null ? readFile() : uploaded;
-        final String hash = HexFormat.of().formatHex(Sha256.of(content));
-        final PaymentFile payments =
-                PaymentFile.read(content, new PaymentFile.Format(target.name(), target.decimals(), mark, order));
-        final String name = label(payments.rows());
-        final Map<Long, AccountStatus> accounts = accounts(payments.rows());
+        final PaymentSource source =
+                PaymentSource.open(content, new PaymentFile.Format(target.name(), target.decimals(), mark, order));
         try (Connection connection =
                 postgres.connections(data, "exchange-import").getConnection()) {
+            final List<Meanings> kept = new KeptMeanings(connection).versions(source.layout());
+            final Meanings meanings = source.state(kept.get(0), columns);
+            final PaymentFile payments = source.read(meanings);
+            final ImportOrigin origin = new ImportOrigin(
+                    HexFormat.of().formatHex(Sha256.of(content)), source.layout(), payments.reading(), label());
+            final Map<Long, AccountStatus> accounts = accounts(payments.rows());
             final LedgerPayments ledger = new LedgerPayments(connection);
             final long checkedSequence = ledger.await(sequence);
-            final ImportPlan plan = new ImportPlanner(ledger, target, name, accounts).plan(payments.rows());
-            final String summary = Plural.of(plan.credits().size(), "payment") + ", "
-                    + Echo.amount(plan.total(), target) + " in all, labelled \"" + name + "\"; " + plan.others();
-            final String details = Stream.concat(
-                            Stream.of("File: SHA-256 " + hash.substring(0, SHOWN_HASH_LENGTH) + ", with the columns "
-                                    + payments.columns()),
-                            plan.details(target).stream())
-                    .collect(Collectors.joining("\n"));
-            if (plan.credits().isEmpty()) {
-                out().println("Nothing to credit; " + plan.others() + "\n" + details);
-            } else if (!credit) {
-                out().println("Would credit " + summary + "\n" + details + "\nAdd --credit to credit them");
+            final ImportPlan plan = new ImportPlanner(ledger, target, origin, accounts)
+                    .plan(payments.rows(), formerReadings(source, kept, meanings));
+            final ImportPreview preview = new ImportPreview(payments, origin, plan, target);
+            if (preview.stops().isEmpty()) {
+                requireIdentity(payments.rows());
+            }
+            final Meanings changed = meanings.equals(kept.get(0)) ? null : meanings;
+            if (client != null && client.isDryRun()) {
+                propose(client, preview, connection);
+            } else if (!preview.stops().isEmpty()) {
+                throw new UserError(preview.stopMessage());
+            } else if (credit) {
+                credit(client, preview, changed, ledger, checkedSequence);
             } else {
-                movement = new Movement(target.name(), plan.total());
-                beforeChange(client, "Credit " + summary + "\n" + details);
-                if (plan.total() > maxTotal) {
-                    throw new UserError("rejected, because more rows match than in the preview: review it again");
-                }
-                ledger.record(plan.credits(), name, hash, by());
-                final long last = send(client, plan.credits(), target, name, checkedSequence);
-                out().println("Credited " + summary + " (sequence " + last + ")\n" + details);
+                print(preview, changed != null, connection);
             }
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }
+    }
+
+    /** A stop is part of the page's preview rather than an error, because the operator resolves it there. */
+    private void propose(final OperatorClient client, final ImportPreview preview, final Connection connection)
+            throws SQLException {
+        review = preview.review(preview.comparison(connection));
+        final ImportPlan plan = preview.plan();
+        if (!preview.stops().isEmpty()) {
+            out().println("Nothing can be credited yet, because the file may be misread");
+        } else if (plan.credits().isEmpty()) {
+            out().println(nothingToCredit(preview));
+        } else if (credit) {
+            movement = new Movement(preview.asset().name(), plan.total());
+            beforeChange(client, "Credit " + preview.summary() + "\n" + preview.details());
+        } else {
+            out().println("Would credit " + preview.summary() + "\n" + preview.details());
+        }
+    }
+
+    private void print(final ImportPreview preview, final boolean hasNewMeanings, final Connection connection)
+            throws SQLException {
+        final boolean isEmpty = preview.plan().credits().isEmpty();
+        out().println(
+                        isEmpty
+                                ? nothingToCredit(preview)
+                                : "Would credit " + preview.summary() + "\n" + preview.details());
+        out().println(preview.columns());
+        preview.comparison(connection).ifPresent(out()::println);
+        if (hasNewMeanings) {
+            out().println("The stated meanings are kept for this header once you repeat the command with --credit");
+        }
+        if (!isEmpty) {
+            out().println("Add --credit to credit them");
+        }
+    }
+
+    /** {@code changed} are the meanings to keep, or null if they are kept already. */
+    private void credit(
+            final OperatorClient client,
+            final ImportPreview preview,
+            final Meanings changed,
+            final LedgerPayments ledger,
+            final long checkedSequence)
+            throws SQLException {
+        final ImportPlan plan = preview.plan();
+        if (plan.total() > maxTotal) {
+            throw new UserError("rejected, because more rows match than in the preview: review it again");
+        }
+        // The meanings are kept first, so that an interrupted import is repeated with the same ids.
+        if (changed != null) {
+            new KeptMeanings(ledger.connection()).keep(preview.origin().layout(), changed, by());
+        }
+        if (plan.credits().isEmpty()) {
+            out().println(nothingToCredit(preview));
+            return;
+        }
+        ledger.record(plan.credits(), preview.origin(), by());
+        final Consumer<ImportProgress> listener =
+                progress == null ? ImportProgress.printer(spec.commandLine().getErr()) : progress;
+        try {
+            final long last = ImportSender.send(
+                    client, plan.credits(), preview.asset(), preview.origin().label(), checkedSequence, listener);
+            out().println("Credited " + preview.summary() + " (sequence " + last + ")\n" + preview.details());
+        } finally {
+            listener.accept(ImportProgress.IDLE);
+        }
+    }
+
+    private static String nothingToCredit(final ImportPreview preview) {
+        return "Nothing to credit; " + preview.plan().others() + "\n" + preview.details();
+    }
+
+    private static List<PaymentFile> formerReadings(
+            final PaymentSource source, final List<Meanings> kept, final Meanings current) {
+        final List<PaymentFile> readings = new ArrayList<>();
+        final Set<Meanings> versions = new LinkedHashSet<>(kept);
+        versions.add(current.amountsOnly());
+        for (final Meanings former : versions) {
+            try {
+                if (!former.equals(current)) {
+                    readings.add(source.read(former));
+                }
+            } catch (final UserError ex) {
+                // A former reading that fails on this file has no ids. Overlaps still finds its payments by their
+                // dates.
+                continue;
+            }
+        }
+        return readings;
     }
 
     private byte[] readFile() {
@@ -165,18 +268,23 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         }
     }
 
-    private String label(final List<PaymentRow> rows) {
-        if (label != null && !label.isBlank()) {
-            return FieldText.utf8("a label", label.strip(), ReadableTexts.MAX_LABEL_LENGTH);
-        }
-        if (rows.stream()
-                .anyMatch(row -> row.amount() > 0
-                        && row.date() == null
-                        && row.reference().isEmpty())) {
+    private boolean hasLabel() {
+        return label != null && !label.isBlank();
+    }
+
+    private String label() {
+        return hasLabel() ? FieldText.utf8("a label", label.strip(), ReadableTexts.MAX_LABEL_LENGTH) : DEFAULT_LABEL;
+    }
+
+    private void requireIdentity(final List<PaymentRow> rows) {
+        if (!hasLabel()
+                && rows.stream()
+                        .anyMatch(row -> row.amount() > 0
+                                && row.date() == null
+                                && row.reference().isEmpty())) {
             throw new UserError("these payments have neither dates nor references, so only a label tells them from"
                     + " those of another file: give one with --label, and the same one if you repeat the import");
         }
-        return DEFAULT_LABEL;
     }
 
     /** Returns the status of those accounts that the rows name and that exist. */
@@ -194,51 +302,5 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
                     .forEach(account -> statuses.put(account.account(), account.effectiveStatus()));
         }
         return statuses;
-    }
-
-    /** Sends the deposits, and returns the last sequence. A rejected row does not stop the others. */
-    private static long send(
-            final OperatorClient client,
-            final List<ImportPlan.Credit> credits,
-            final AssetView asset,
-            final String label,
-            final long checkedSequence) {
-        // Statements list the payments in the order of their deposits, which should be that of the file.
-        client.requireProofs();
-        final List<String> rejects = new ArrayList<>();
-        long lastSequence = 0;
-        for (int first = 0; first < credits.size(); first += BATCH_SIZE) {
-            final List<ImportPlan.Credit> batch = credits.subList(first, Math.min(credits.size(), first + BATCH_SIZE));
-            final List<CompletableFuture<CommandResult>> results = batch.stream()
-                    .map(each -> client.send(FundRequests.deposit(
-                            each.row().account(),
-                            asset.assetId(),
-                            each.row().amount(),
-                            new FundRequests.Id(HexFormat.of().parseHex(each.id()), checkedSequence, each.reference()),
-                            label)))
-                    .toList();
-            for (int i = 0; i < batch.size(); i++) {
-                final long line = batch.get(i).row().line();
-                final CommandResult result = await(results.get(i), line);
-                lastSequence = Math.max(lastSequence, result.lastSequence());
-                if (result.rejectReason() != RejectReason.NONE) {
-                    rejects.add("line " + line + " was rejected, " + Rejects.explain(result.rejectReason()));
-                }
-            }
-        }
-        if (!rejects.isEmpty()) {
-            throw new UserError("only " + (credits.size() - rejects.size()) + " of " + credits.size()
-                    + " payments are credited; " + rejects.get(0) + ". Preview the file again to see what is left");
-        }
-        return lastSequence;
-    }
-
-    private static CommandResult await(final CompletableFuture<CommandResult> result, final long line) {
-        try {
-            return result.join();
-        } catch (final CompletionException ex) {
-            throw new UserError("the import was interrupted at line " + line + " ("
-                    + ex.getCause().getMessage() + "). Repeat it: it credits only what is left");
-        }
     }
 }

@@ -5,15 +5,18 @@ import io.unidatum.exchange.cli.operator.payments.PaymentRow;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.runtime.Plural;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rows of a file, grouped by how an import treats them.
  *
  * @param repeated the rows that were credited before.
  * @param unmatched the rows that are left to the operator, each with its problem.
- * @param warnings about rows that are credited nevertheless.
+ * @param warnings facts that an operator should look at. None of them stops the import.
  */
 record ImportPlan(
         List<Credit> credits,
@@ -21,6 +24,7 @@ record ImportPlan(
         List<PaymentRow> unmatched,
         List<PaymentRow> debits,
         List<String> warnings) {
+    static final String NOT_MATCHED = "not matched";
 
     /** A payment to credit, with its deposit id in hex and its text for statements. */
     record Credit(PaymentRow row, String id, String reference) {}
@@ -56,6 +60,18 @@ record ImportPlan(
         addNumbers(lines, "Credited before", repeated);
         addNumbers(lines, "Debits, left out", debits);
         return lines;
+    }
+
+    /** Returns every row with its outcome, in the order of the file. */
+    List<ImportReview.Row> rows() {
+        return Stream.of(
+                        credits.stream().map(credit -> ImportReview.Row.of(credit.row(), "new")),
+                        repeated.stream().map(row -> ImportReview.Row.of(row, "credited before")),
+                        unmatched.stream().map(row -> ImportReview.Row.of(row, NOT_MATCHED)),
+                        debits.stream().map(row -> ImportReview.Row.of(row, "debit")))
+                .flatMap(Function.identity())
+                .sorted(Comparator.comparingLong(ImportReview.Row::line))
+                .toList();
     }
 
     private static void addNumbers(final List<String> lines, final String title, final List<PaymentRow> rows) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.operator.payments.PaymentFile;
 import io.unidatum.exchange.cli.operator.payments.PaymentRow;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits;
@@ -20,10 +21,11 @@ import java.util.stream.Collectors;
  * not repeat a payment with the same reference is left to the operator. It plans one file, and is not thread safe.
  */
 final class ImportPlanner {
-    private static final String BY_HAND = ": if this is another payment, book it with 'deposit' under a new id";
+    static final String BY_HAND = ": if this is another payment, book it with 'deposit' under a new id";
 
     private final LedgerPayments ledger;
     private final AssetView asset;
+    private final ImportOrigin origin;
     private final String label;
     private final Map<Long, AccountStatus> accounts;
 
@@ -31,6 +33,11 @@ final class ImportPlanner {
     private final List<PaymentRow> repeated = new ArrayList<>();
     private final List<PaymentRow> unmatched = new ArrayList<>();
     private final Map<String, LedgerPayments.Booked> booked = new HashMap<>();
+
+    /** The ids of the deposits that rows have been recognised as. */
+    private final Set<String> recognised = new HashSet<>();
+
+    private final ImportFindings findings = new ImportFindings();
 
     /** The deposits that have a reference of this file, but the id of none of its rows. */
     private final Set<LedgerPayments.Referenced> unexplained = new HashSet<>();
@@ -45,15 +52,17 @@ final class ImportPlanner {
     ImportPlanner(
             final LedgerPayments ledger,
             final AssetView asset,
-            final String label,
+            final ImportOrigin origin,
             final Map<Long, AccountStatus> accounts) {
         this.ledger = ledger;
         this.asset = asset;
-        this.label = label;
+        this.origin = origin;
         this.accounts = accounts;
+        label = origin.label();
     }
 
-    ImportPlan plan(final List<PaymentRow> rows) throws SQLException {
+    /** {@code formerReadings} are the readings of the same file with which its header has been imported before. */
+    ImportPlan plan(final List<PaymentRow> rows, final List<PaymentFile> formerReadings) throws SQLException {
         rows.stream().filter(row -> row.amount() == 0).forEach(unmatched::add);
         final List<ImportedPayment> payments =
                 ImportedPayment.of(rows.stream().filter(row -> row.amount() > 0).toList(), asset.assetId(), label);
@@ -61,11 +70,58 @@ final class ImportPlanner {
         for (final ImportedPayment payment : payments) {
             decide(payment);
         }
-        unmatched.sort(Comparator.comparingLong(PaymentRow::line));
+        recogniseFormer(rows, formerReadings);
+        final Set<String> explained = new HashSet<>(booked.keySet());
+        explained.addAll(recognised);
         final List<PaymentRow> debits =
                 rows.stream().filter(PaymentRow::isDebit).toList();
-        final List<String> warnings = new ImportWarnings(ledger, asset, accounts).about(credits, rows, booked.keySet());
+        new Overlaps(ledger.connection(), asset, origin, explained, findings).check(rows, news());
+        new Recalls(asset, news(), repeated, findings).check(debits);
+        news().stream()
+                .filter(findings::holds)
+                .forEach(row -> unmatched.add(row.withProblem(findings.held().get(row.line()))));
+        credits.removeIf(credit -> findings.holds(credit.row()));
+        unmatched.sort(Comparator.comparingLong(PaymentRow::line));
+        repeated.sort(Comparator.comparingLong(PaymentRow::line));
+        final List<String> warnings =
+                new ArrayList<>(new ImportWarnings(ledger, asset, accounts).about(credits, rows, explained));
+        warnings.addAll(findings.warnings());
         return new ImportPlan(credits, repeated, unmatched, debits, warnings);
+    }
+
+    private List<PaymentRow> news() {
+        return credits.stream().map(ImportPlan.Credit::row).toList();
+    }
+
+    /** A row that a former reading has credited is not credited again, even if that reading was wrong. */
+    private void recogniseFormer(final List<PaymentRow> rows, final List<PaymentFile> formerReadings)
+            throws SQLException {
+        final Set<Long> known = repeated.stream().map(PaymentRow::line).collect(Collectors.toSet());
+        final Map<Long, LedgerPayments.Booked> found =
+                new FormerCredits(ledger, asset.assetId(), label, rows, known, recognised).find(formerReadings);
+        credits.removeIf(credit -> found.containsKey(credit.row().line()));
+        unmatched.removeIf(row -> found.containsKey(row.line()));
+        for (final PaymentRow row : rows) {
+            final LedgerPayments.Booked deposit = found.get(row.line());
+            if (deposit == null) {
+                continue;
+            }
+            if (!row.isDebit()) {
+                repeated.add(row);
+            }
+            if (deposit.amount() != row.amount() || deposit.account() != row.account()) {
+                findings.warn(
+                        row,
+                        "it was credited as " + Echo.amount(deposit.amount(), asset) + " to account "
+                                + deposit.account() + " while its columns were read differently: correct the balance"
+                                + " with 'adjust', unless you have done so");
+            } else if (deposit.date() == null && row.date() != null) {
+                findings.warn(
+                        row,
+                        "it is taken for the payment without a date that was credited on " + deposit.creditedOn()
+                                + BY_HAND);
+            }
+        }
     }
 
     private void search(final List<ImportedPayment> payments) throws SQLException {
@@ -102,6 +158,7 @@ final class ImportPlanner {
                             + payment.reference().describe() + BY_HAND);
         } else if (booked.containsKey(payment.contentId())) {
             repeated.add(payment.row());
+            recognised.add(payment.contentId());
         } else if (payment.reference() == null) {
             credit(payment, payment.contentId());
         } else {
@@ -127,6 +184,7 @@ final class ImportPlanner {
             }
             if (owner.equals(payment)) {
                 repeated.add(payment.row());
+                recognised.add(reference.hex());
                 return;
             }
         }

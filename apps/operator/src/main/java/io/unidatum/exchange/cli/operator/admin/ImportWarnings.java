@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.payments.PaymentRow;
 import io.unidatum.exchange.client.view.AssetView;
+import io.unidatum.exchange.runtime.bank.CustomerReference;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -50,7 +51,13 @@ record ImportWarnings(LedgerPayments ledger, AssetView asset, Map<Long, AccountS
             }
             if (accounts.get(row.account()) == AccountStatus.CLOSED) {
                 warnings.add(line + closed(row.account()));
+            } else if (accounts.get(row.account()) == AccountStatus.BLOCKED) {
+                warnings.add(line + "account " + row.account() + " is blocked");
             }
+        }
+        if (rows.stream().anyMatch(ImportWarnings::isUnidentified)) {
+            warnings.add("the file has neither dates nor the bank's ids, so a customer's next payment with the same"
+                    + " amount, text and label will count as credited before. Export it with dates");
         }
         return warnings;
     }
@@ -79,8 +86,16 @@ record ImportWarnings(LedgerPayments ledger, AssetView asset, Map<Long, AccountS
         return other.account() == row.account() || !other.reference().equals(row.reference());
     }
 
+    /** A customer's reference shows that the row is from a statement, rather than from the list of an airdrop. */
+    private static boolean isUnidentified(final PaymentRow row) {
+        return row.amount() > 0
+                && row.date() == null
+                && row.reference().isEmpty()
+                && CustomerReference.isAttemptedIn(row.details().description());
+    }
+
     private static boolean hasBankReference(final PaymentRow row) {
-        return !row.reference().isEmpty() && new PaymentId(row.reference()).transaction() == null;
+        return !row.isDebit() && !row.reference().isEmpty() && new PaymentId(row.reference()).transaction() == null;
     }
 
     private static String comparable(final String reference) {

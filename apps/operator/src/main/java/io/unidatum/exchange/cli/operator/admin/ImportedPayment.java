@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.payments.PaymentRow;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -26,18 +27,28 @@ record ImportedPayment(PaymentRow row, PaymentId reference, String contentId, in
         final List<ImportedPayment> payments = new ArrayList<>();
         for (final PaymentRow row : rows) {
             final PaymentId reference = row.reference().isEmpty() ? null : new PaymentId(row.reference());
-            final String content = String.join(
-                    "\n",
-                    Integer.toString(assetId),
-                    Long.toString(row.account()),
-                    Long.toString(row.amount()),
-                    row.date() == null ? "label " + label : "date " + row.date(),
-                    reference == null ? "text " + row.text() : "reference " + reference.hex());
-            final int occurrence = occurrences.merge(content, 1, Integer::sum);
-            final byte[] id = OneTimeCommand.id("import", content + "\n" + occurrence);
-            payments.add(new ImportedPayment(row, reference, HexFormat.of().formatHex(id), occurrence));
+            final int occurrence = occurrences.merge(contentId(row, assetId, label, 1), 1, Integer::sum);
+            payments.add(new ImportedPayment(row, reference, contentId(row, assetId, label, occurrence), occurrence));
         }
         return payments;
+    }
+
+    /** Returns the id that is derived from a row's content, in hex. */
+    static String contentId(final PaymentRow row, final int assetId, final String label, final int occurrence) {
+        final String content = String.join(
+                "\n",
+                Integer.toString(assetId),
+                Long.toString(row.account()),
+                Long.toString(row.amount()),
+                row.date() == null ? "label " + label : "date " + row.date(),
+                row.reference().isEmpty() ? "text " + row.text() : "reference " + new PaymentId(row.reference()).hex(),
+                Integer.toString(occurrence));
+        return HexFormat.of().formatHex(OneTimeCommand.id("import", content));
+    }
+
+    /** Returns the text for statements of a payment that has a date, but no bank's reference. */
+    static String datedReference(final LocalDate date, final long account) {
+        return date + " " + CustomerReference.of(account);
     }
 
     /** Whether a deposit under this row's reference is this payment, rather than another with the same reference. */
@@ -67,6 +78,6 @@ record ImportedPayment(PaymentRow row, PaymentId reference, String contentId, in
         if (reference != null) {
             return reference.readable();
         }
-        return row.date() == null ? label : row.date() + " " + CustomerReference.of(row.account());
+        return row.date() == null ? label : datedReference(row.date(), row.account());
     }
 }

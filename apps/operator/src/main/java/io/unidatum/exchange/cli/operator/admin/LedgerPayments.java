@@ -67,11 +67,13 @@ record LedgerPayments(Connection connection) {
               AND d.reference IS NOT NULL LIMIT 1""";
 
     private static final String RECORD = """
-            INSERT INTO desk.imported_payments (deposit_id, account_id, amount, paid_on, label, file_hash, line, author)
-            VALUES (decode(?, 'hex'), ?, ?, ?::date, ?, ?, ?, ?)
-            ON CONFLICT (deposit_id) DO UPDATE SET (account_id, amount, paid_on, label, file_hash, line, author) =
-              (excluded.account_id, excluded.amount, excluded.paid_on, excluded.label, excluded.file_hash,
-                excluded.line, excluded.author)""";
+            INSERT INTO desk.imported_payments
+              (deposit_id, account_id, amount, paid_on, label, file_hash, line, author, payer, layout, reading)
+            VALUES (decode(?, 'hex'), ?, ?, ?::date, ?, ?, ?, ?, nullif(?, ''), ?, ?)
+            ON CONFLICT (deposit_id) DO UPDATE
+              SET (account_id, amount, paid_on, label, file_hash, line, author, payer, layout, reading) =
+                (excluded.account_id, excluded.amount, excluded.paid_on, excluded.label, excluded.file_hash,
+                  excluded.line, excluded.author, excluded.payer, excluded.layout, excluded.reading)""";
 
     /** A credited deposit. {@code date} and {@code label} are those of its import, and null if it had none. */
     record Booked(long account, int assetId, long amount, LocalDate creditedOn, LocalDate date, String label) {}
@@ -176,17 +178,20 @@ record LedgerPayments(Connection connection) {
     }
 
     /** Records where payments come from, before they are credited. */
-    void record(final List<ImportPlan.Credit> credits, final String label, final String fileHash, final String author)
+    void record(final List<ImportPlan.Credit> credits, final ImportOrigin origin, final String author)
             throws SQLException {
         Sql.batch(connection, RECORD, credits, credit -> new Object[] {
             credit.id(),
             credit.row().account(),
             credit.row().amount(),
             Objects.toString(credit.row().date(), null),
-            label,
-            fileHash,
+            origin.label(),
+            origin.fileHash(),
             credit.row().line(),
-            author
+            author,
+            credit.row().details().payer(),
+            origin.layout(),
+            origin.reading()
         });
     }
 }

@@ -101,7 +101,7 @@ final class AmountReader {
     }
 
     private List<DecimalMark> marksOf(final String number) {
-        return allowed.stream().filter(mark -> mark.read(number) != null).toList();
+        return allowed.stream().filter(mark -> mark.accepts(number)).toList();
     }
 
     private static Matcher parts(final String cell) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.payments;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The meaning of a column, with the headings that banks give it. If several fit, the earlier heading is preferred. */
@@ -21,7 +22,7 @@ enum Column {
             + " withdrawal amount, outflow, soll, belastung, lastschrift, ausgang, cargo, debito, addebiti, dare,"
             + " uscite, borc"),
 
-    /** Read only to learn the file's decimal mark. */
+    /** The running balance, with which the amounts are compared. */
     BALANCE("balance, running balance, saldo, solde, kontostand"),
 
     DIRECTION("credit debit, debit credit, credit debit indicator, debit credit indicator, cdt dbt ind, cr dr, dr"
@@ -56,12 +57,41 @@ enum Column {
 
     /** The customer's account at the exchange. */
     ACCOUNT("customer account, exchange account, account id, account, account number, account no, customer id,"
-            + " customer number, customer, user id");
+            + " customer number, customer, user id"),
+
+    /** The payer's name, which is shown and stored, but decides nothing. */
+    PAYER("payer, payer name, sender, sender name, debtor, debtor name, ordering party, counterparty, counterparty"
+            + " name, partner name, auftraggeber, auftraggeber empfanger, auftraggeber begunstigter, beguenstigter"
+            + " zahlungspflichtiger, zahlungspflichtiger, name zahlungsbeteiligter, naam tegenpartij,"
+            + " tegenrekeninghouder, avsandare, nadawca odbiorca, name, naam, nom, payee, from"),
+
+    /** A charge that is deducted from the amount. Banks also list charges that are not, so no heading implies it. */
+    FEE(""),
+
+    /** A column that changes no credit. */
+    IGNORE("");
 
     private final List<String> headings;
 
     Column(final String headings) {
-        this.headings = Stream.of(headings.split(",")).map(Column::key).toList();
+        this.headings = Stream.of(headings.split(","))
+                .map(Column::key)
+                .filter(key -> !key.isEmpty())
+                .toList();
+    }
+
+    /** Finds a meaning by its {@link #word}. The manual calls the remittance text a description. */
+    static Optional<Column> named(final String word) {
+        final String key = key(word).equals("description") ? TEXT.word() : key(word);
+        return words().contains(key) ? Optional.of(valueOf(key.toUpperCase(Locale.ROOT))) : Optional.empty();
+    }
+
+    /** Returns the meanings that an operator can state. */
+    static List<String> words() {
+        return Stream.of(values())
+                .filter(column -> column != VALUE)
+                .map(Column::word)
+                .toList();
     }
 
     /** Returns how well a heading's {@link #key} fits: 0 for the best, or -1 if it does not. */
@@ -77,6 +107,11 @@ enum Column {
                 .filter(Character::isLetterOrDigit)
                 .forEach(key::appendCodePoint);
         return key.toString().toLowerCase(Locale.ROOT).replace('ı', 'i');
+    }
+
+    /** Reduces a mark or a status to its {@link #key}. A sign alone is a mark too. */
+    static String mark(final String cell) {
+        return cell.equals("+") || cell.equals("-") ? cell : key(cell);
     }
 
     String word() {

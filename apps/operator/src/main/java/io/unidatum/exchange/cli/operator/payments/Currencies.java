@@ -13,17 +13,21 @@ final class Currencies {
             .collect(Collectors.toUnmodifiableSet());
 
     /** The assets that each sign can stand for, as a regular expression. */
-    private static final Map<String, String> SIGNS = Map.of(
-            "$", ".*USD.*|AUD|CAD|HKD|MXN|NZD|SGD",
-            "US$", ".*USD.*",
-            "€", "EUR.*",
-            "EURO", "EUR",
-            "£", "GBP.*",
-            "¥", "JPY|CNY",
-            "₹", "INR",
-            "₺", "TRY",
-            "TL", "TRY",
-            "R$", "BRL");
+    private static final Map<String, String> SIGNS = Map.ofEntries(
+            Map.entry("$", ".*USD.*|AUD|CAD|HKD|MXN|NZD|SGD"),
+            Map.entry("US$", ".*USD.*"),
+            Map.entry("€", "EUR.*"),
+            Map.entry("EURO", "EUR"),
+            Map.entry("£", "GBP.*"),
+            Map.entry("¥", "JPY|CNY"),
+            Map.entry("₹", "INR"),
+            Map.entry("₺", "TRY"),
+            Map.entry("TL", "TRY"),
+            Map.entry("R$", "BRL"),
+            Map.entry("FT", "HUF"),
+            Map.entry("KR", "DKK|ISK|NOK|SEK"),
+            Map.entry("KČ", "CZK"),
+            Map.entry("ZŁ", "PLN"));
 
     private Currencies() {}
 

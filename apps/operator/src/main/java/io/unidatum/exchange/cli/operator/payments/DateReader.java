@@ -27,7 +27,7 @@ final class DateReader {
     private static final String WEEKDAY = "(?:\\p{L}{2,10},? )??";
 
     private static final List<Pattern> UNAMBIGUOUS = List.of(
-            Pattern.compile("(?<year>[0-9]{4})[-/.](?<month>[0-9]{1,2})[-/.]" + DAY + TIME),
+            Pattern.compile("(?<year>[0-9]{4})[-/.](?<month>[0-9]{1,2})[-/.]" + DAY + "\\.?" + TIME),
             Pattern.compile("(?<year>20[0-9]{2})(?<month>[0-9]{2})(?<day>[0-9]{2})" + TIME),
             Pattern.compile(DAY + "\\. ?(?<month>[0-9]{1,2})\\. ?" + YEAR + TIME),
             Pattern.compile(WEEKDAY + DAY + GAP + NAME + GAP + YEAR + TIME),
@@ -39,6 +39,7 @@ final class DateReader {
     private static final Pattern SERIAL = Pattern.compile("([4-6][0-9]{4})(?:[.,][0-9]+)?");
 
     private static final LocalDate SERIAL_EPOCH = LocalDate.of(1899, 12, 30);
+    private static final String SHORTEST = "1.1.27";
     private static final int CENTURY = 2000;
     private static final int MONTHS = 12;
     private static final Map<String, Integer> MONTH_NAMES = monthNames();
@@ -65,6 +66,33 @@ final class DateReader {
                 orders.add(DateOrder.MONTH);
             }
         }
+    }
+
+    /** Whether a cell has the form of a date, in either order of day and month. */
+    static boolean isDate(final String cell) {
+        if (cell.length() < SHORTEST.length()) {
+            return false;
+        }
+        if (EITHER_ORDER.matcher(cell).matches()) {
+            return true;
+        }
+        for (final Pattern form : UNAMBIGUOUS) {
+            final Matcher date = form.matcher(cell);
+            if (date.matches()) {
+                try {
+                    of(cell, date.group("year"), date.group("month"), date.group("day"));
+                    return true;
+                } catch (final UnreadableRow ex) {
+                    return false;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether a cell may be a spreadsheet's count of days. */
+    static boolean isSerial(final String cell) {
+        return SERIAL.matcher(cell).matches();
     }
 
     /**

@@ -20,9 +20,14 @@ public enum DecimalMark {
         number = Pattern.compile("(?:" + inThrees + "|" + inTwos + "|[0-9]+)(?:" + decimals + ")?|" + decimals);
     }
 
+    /** Whether an unsigned number is written with this mark. */
+    boolean accepts(final String digits) {
+        return number.matcher(digits).matches();
+    }
+
     /** Reads an unsigned number. Returns null if it is not written with this mark. */
     BigDecimal read(final String digits) {
-        return number.matcher(digits).matches()
+        return accepts(digits)
                 ? new BigDecimal(digits.replaceAll("[^0-9" + mark + "]", "").replace(mark, '.'))
                 : null;
     }

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.cli.operator.payments;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Recognises the debits of a statement whose amounts have no sign. */
@@ -37,6 +39,8 @@ final class Directions {
             "af",
             "-");
 
+    private static final Set<String> DEBIT_HINTS = Set.of("sent", "send", "payout", "expense", "outbound");
+
     private final Sheet sheet;
     private final List<Integer> indexes;
 
@@ -45,7 +49,10 @@ final class Directions {
         this.sheet = sheet;
         indexes = new ArrayList<>(sheet.header().indexes(Column.DIRECTION));
         for (int index = 0; index < sheet.header().line().cells().size(); index++) {
-            if (!sheet.header().isKnown(index) && hasDirections(index)) {
+            // A payer's name such as "DB" must not overrule the column of directions.
+            final boolean isPayer =
+                    sheet.header().has(Column.DIRECTION) && sheet.header().meaning(index) == Column.PAYER;
+            if (sheet.header().isUnknown(index) && !isPayer && hasDirections(index)) {
                 indexes.add(index);
             }
         }
@@ -55,13 +62,33 @@ final class Directions {
         return indexes.contains(index);
     }
 
+    List<Integer> columns() {
+        return indexes;
+    }
+
+    static boolean marksCredit(final String cell) {
+        return CREDITS.contains(Column.mark(cell));
+    }
+
+    static boolean marksDebit(final String cell) {
+        return DEBITS.contains(Column.mark(cell));
+    }
+
+    /** Whether a word hints at a debit. Some banks also use such words for credits, so they decide nothing. */
+    static boolean suggestsDebit(final String cell) {
+        final String key = Column.key(cell);
+        return marksDebit(cell) || Column.DEBIT.rank(key) >= 0 || DEBIT_HINTS.contains(key);
+    }
+
+    /** If an operator has stated the marks of credits, every other mark is that of a debit. */
     boolean isDebit(final Line line) throws UnreadableRow {
         for (final int index : indexes) {
-            final String word = word(line.cell(index));
-            if (DEBITS.contains(word)) {
+            final String word = Column.mark(line.cell(index));
+            final Set<String> stated = sheet.header().words(index);
+            if (stated.isEmpty() ? DEBITS.contains(word) : !word.isEmpty() && !stated.contains(word)) {
                 return true;
             }
-            if (!CREDITS.contains(word)) {
+            if (!CREDITS.contains(word) && !stated.contains(word)) {
                 throw new UnreadableRow(UnreadableRow.quote(line.cell(index)) + " says neither credit nor debit");
             }
         }
@@ -72,8 +99,9 @@ final class Directions {
 
     /** A stray cell, such as one of a footer, must not hide the column, because its debits would then be credited. */
     private boolean hasDirections(final int index) {
+        final Map<String, String> marks = new HashMap<>();
         final List<String> words = sheet.lines().stream()
-                .map(line -> word(line.cell(index)))
+                .map(line -> marks.computeIfAbsent(line.cell(index), Column::mark))
                 .filter(word -> !word.isEmpty())
                 .toList();
         final List<String> directions = words.stream()
@@ -85,9 +113,5 @@ final class Directions {
         }
         return sheet.header().line().cell(index).isEmpty()
                 || directions.stream().anyMatch(DEBITS::contains);
-    }
-
-    private static String word(final String cell) {
-        return cell.equals("+") || cell.equals("-") ? cell : Column.key(cell);
     }
 }

@@ -23,8 +23,8 @@ final class Encodings {
             StandardCharsets.UTF_16LE,
             StandardCharsets.UTF_16BE);
 
-    /** How workbooks, archives, PDF and XML begin. */
-    private static final List<String> OTHER_FORMATS = List.of("PK\003\004", "ÐÏ\021", "\037", "%PDF", "<?xml");
+    /** How workbooks, archives and PDF begin. */
+    private static final List<String> OTHER_FORMATS = List.of("PK\003\004", "ÐÏ\021", "\037", "%PDF");
 
     private Encodings() {}
 
@@ -32,7 +32,7 @@ final class Encodings {
         // Files that were joined have further marks inside.
         final String text = new String(content, charsetOf(content)).replace(MARK, "");
         if (OTHER_FORMATS.stream().anyMatch(text::startsWith)) {
-            throw new UserError("the file is not CSV: export or save it as CSV, uncompressed");
+            throw new UserError("the file is not CSV or camt.053: export or save it as one of these, uncompressed");
         }
         return text;
     }

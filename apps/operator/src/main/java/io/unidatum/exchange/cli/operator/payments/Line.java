@@ -58,7 +58,8 @@ record Line(long number, List<String> cells) {
         }
     }
 
-    private static String clean(final String cell) {
+    /** Removes invisible characters and surrounding blanks, and turns line breaks into spaces. */
+    static String clean(final String cell) {
         final String visible = INVISIBLE.matcher(cell).replaceAll("");
         final String text = BLANKS.matcher(visible).replaceAll(" ").strip();
         final Matcher formula = TEXT_FORMULA.matcher(text);

@@ -17,8 +17,9 @@ final class Payees {
 
     Payees(final Sheet sheet) {
         this.sheet = sheet;
-        if (isBankAccount()) {
-            sheet.header().ignore(Column.ACCOUNT);
+        final Header header = sheet.header();
+        if (!header.isStated(header.index(Column.ACCOUNT)) && isBankAccount()) {
+            header.indexes(Column.ACCOUNT).forEach(index -> header.infer(index, Column.IGNORE));
         }
     }
 
@@ -65,7 +66,7 @@ final class Payees {
     }
 
     /** A reference may continue in the next column of the remittance text, but not in any other. */
-    private Set<Long> quotedIn(final Line line) {
+    Set<Long> quotedIn(final Line line) {
         return CustomerReference.accountsIn(
                 String.join(" ", sheet.cells(Column.TEXT, line)) + "|" + String.join("|", line.cells()));
     }

@@ -1,15 +1,25 @@
 package io.unidatum.exchange.cli.operator.payments;
 
 import io.unidatum.exchange.cli.base.UserError;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A CSV file of payments, such as a bank's statement or the list of an airdrop.
+ * One reading of a file of payments, such as a bank's statement or the list of an airdrop.
  *
- * @param columns how the headings were understood, in words.
+ * @param reading the stated meanings of the columns, or the name of the file's standard. It is empty for a CSV file
+ *     that is read by its headings alone.
+ * @param headings how the headings were understood, in one line.
+ * @param closing the statement's closing balance, or null if it has none.
  */
-public record PaymentFile(String columns, List<PaymentRow> rows) {
+public record PaymentFile(
+        String reading,
+        String headings,
+        List<ColumnReport> columns,
+        List<PaymentRow> rows,
+        List<Doubt> doubts,
+        BigDecimal closing) {
     public static final int MAX_BYTES = 2 * 1024 * 1024;
     public static final int MAX_ROWS = 10_000;
 
@@ -24,20 +34,13 @@ public record PaymentFile(String columns, List<PaymentRow> rows) {
      */
     public record Format(String asset, int decimals, DecimalMark mark, DateOrder order) {}
 
-    /**
-     * Reads a file. A row that cannot be credited is returned with its problem.
-     *
-     * @throws UserError if the file is too large or has no table of payments, or an amount or date has two readings.
-     */
-    public static PaymentFile read(final byte[] content, final Format format) {
-        if (content.length > MAX_BYTES) {
-            throw new UserError("the file is larger than 2 MiB: split it between two days");
-        }
-        final Sheet sheet = Sheet.of(Encodings.decode(content), format.asset());
-        final RowReader reader = new RowReader(sheet, format);
-        return new PaymentFile(
-                sheet.header().describe(),
-                sheet.lines().stream().map(reader::read).toList());
+    /** Whether the file follows a standard, so that no meaning can be stated. */
+    public boolean hasFixedColumns() {
+        return reading.equals(CamtFile.NAME);
+    }
+
+    static UserError tooManyRows() {
+        return new UserError("the file has more than " + MAX_ROWS + " rows: split it between two days");
     }
 
     /** Whether a cell has the form in which spreadsheets save a number after dropping digits of it. */

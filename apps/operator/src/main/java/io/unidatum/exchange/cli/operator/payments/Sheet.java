@@ -1,34 +1,44 @@
 package io.unidatum.exchange.cli.operator.payments;
 
-import io.unidatum.exchange.cli.base.UserError;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** The table in a CSV file: its header, which may follow a title, and the lines below it. */
-record Sheet(Header header, List<Line> lines) {
-    private static final char[] DELIMITERS = {',', ';', '\t', '|'};
-    private static final int MAX_TITLE_LINES = 50;
-    private static final int MAX_COLUMNS = 200;
+/** A table of payments. Not thread safe. */
+final class Sheet {
+    /** Banks write these for an empty cell. */
+    private static final Set<String> BLANKS = Set.of("", "-", "n/a", "na", "null", "none");
 
-    /** Finds the delimiter and the line with which the most headings are understood. */
-    static Sheet of(final String text, final String asset) {
-        Header best = null;
-        char delimiter = 0;
-        for (final char candidate : DELIMITERS) {
-            for (final Line line : firstLines(text, candidate)) {
-                final Header header = line.cells().size() > MAX_COLUMNS ? null : new Header(line, asset);
-                if (header != null && header.score() > (best == null ? 0 : best.score())) {
-                    best = header;
-                    delimiter = candidate;
-                }
-            }
-        }
-        if (best == null) {
-            throw new UserError("the file has no header with a column of amounts: above the payments, name the columns"
-                    + " amount, and account or description, and if it has them, date and reference");
-        }
-        best.requireOneAmount();
-        return new Sheet(best, linesBelow(best.line(), text, delimiter));
+    private final List<Line> title;
+    private final Header header;
+    private final List<Line> lines;
+    private final Map<Integer, Map<String, Integer>> counts = new HashMap<>();
+
+    /** {@code title} has the lines above the header, and {@code lines} those below it. */
+    Sheet(final List<Line> title, final Header header, final List<Line> lines) {
+        this.title = title;
+        this.header = header;
+        this.lines = lines;
+    }
+
+    static boolean isBlank(final String cell) {
+        return BLANKS.contains(cell.toLowerCase(Locale.ROOT));
+    }
+
+    List<Line> title() {
+        return title;
+    }
+
+    Header header() {
+        return header;
+    }
+
+    List<Line> lines() {
+        return lines;
     }
 
     /** Returns the cells of all the columns of one kind. */
@@ -40,27 +50,31 @@ record Sheet(Header header, List<Line> lines) {
         return line.cell(header.index(column));
     }
 
-    private static List<Line> firstLines(final String text, final char delimiter) {
-        final List<Line> lines = new ArrayList<>();
-        try {
-            Line.split(text, delimiter, MAX_TITLE_LINES + 1, lines);
-            return lines;
-        } catch (final UserError ex) {
-            // The delimiter may be the wrong one. If it is right, reading the whole file reports the error.
-            return lines;
-        }
+    /** Returns the different values of a column, in the order of the lines. */
+    Set<String> values(final int index) {
+        return counts(index).keySet();
     }
 
-    private static List<Line> linesBelow(final Line header, final String text, final char delimiter) {
-        final List<Line> lines = new ArrayList<>();
-        final int limit = MAX_TITLE_LINES + PaymentFile.MAX_ROWS + 2;
-        Line.split(text, delimiter, limit, lines);
-        final boolean isCut = lines.size() == limit;
-        // Statements that were joined or printed repeat their header.
-        lines.removeIf(line -> line.number() <= header.number() || line.cells().equals(header.cells()));
-        if (isCut || lines.size() > PaymentFile.MAX_ROWS) {
-            throw new UserError("the file has more than " + PaymentFile.MAX_ROWS + " rows: split it between two days");
-        }
-        return lines;
+    /** Returns the number of a column's cells that have a value. */
+    int filled(final int index) {
+        return counts(index).values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Whether a column has values, and at least half of its cells pass a test. A footer may add a stray value. */
+    boolean isMostly(final int index, final Predicate<String> test) {
+        final int passing = counts(index).entrySet().stream()
+                .filter(value -> test.test(value.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+        return passing > 0 && 2 * passing >= filled(index);
+    }
+
+    private Map<String, Integer> counts(final int index) {
+        return counts.computeIfAbsent(index, absent -> {
+            final Map<String, Integer> found = new LinkedHashMap<>();
+            lines.forEach(line -> found.merge(line.cell(index), 1, Integer::sum));
+            found.keySet().removeIf(Sheet::isBlank);
+            return found;
+        });
     }
 }

@@ -11,6 +11,18 @@ final class UnreadableRow extends Exception {
 
     /** Quotes a cell for a message, shortened if it is long. */
     static String quote(final String cell) {
-        return "\"" + (cell.length() > MAX_QUOTED_LENGTH ? cell.substring(0, MAX_QUOTED_LENGTH) + "..." : cell) + "\"";
+        return "\"" + shorten(cell) + "\"";
+    }
+
+    static String shorten(final String cell) {
+        return shorten(cell, MAX_QUOTED_LENGTH);
+    }
+
+    /** Cuts a text after so many characters, but not within a surrogate pair. */
+    static String shorten(final String text, final int length) {
+        if (text.length() <= length) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "...";
     }
 }

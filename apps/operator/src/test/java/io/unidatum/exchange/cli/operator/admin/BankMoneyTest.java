@@ -2,13 +2,9 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
-import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
-import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
-import io.unidatum.exchange.fixtures.exchange.TestDatabase;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Capacity;
@@ -16,70 +12,23 @@ import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests imports, references and ids against a node and a ledger. Each test has accounts of its own. */
 @Slow
-class BankMoneyTest {
+class BankMoneyTest extends BankHarness {
     private static final int USD = ExchangeTestCluster.USD;
     private static final String HEADER = "Booking date,Bank reference,Description,Amount\n";
-
-    private static Path folder;
-    private static TestDatabase database;
-    private static InProcessExchange exchange;
-    private static Map<String, String> environment;
-
-    @BeforeAll
-    static void start(@TempDir final Path temporary) throws IOException {
-        folder = temporary;
-        database = new TestDatabase(TestPostgres.shared());
-        exchange = new ExchangeBuilder()
-                .fundedAccounts(15)
-                .ledger(database::configureLedger)
-                .launch();
-        exchange.cluster().operatorKey().save(folder.resolve("operator.key"));
-        environment = Map.of(
-                "CLUSTER_HOSTS",
-                "127.0.0.1",
-                "CLUSTER_BASE_PORT",
-                exchange.cluster().members().get(0).archiveControl().split(":")[1],
-                "OPERATOR_KEY_FILE",
-                folder.resolve("operator.key").toString(),
-                "DATA_DIR",
-                folder.toString(),
-                "POSTGRES_PORT",
-                Integer.toString(database.port()),
-                "POSTGRES_DB",
-                database.name(),
-                "POSTGRES_USER",
-                TestPostgres.USER,
-                "POSTGRES_PASSWORD",
-                "postgres");
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.close(exchange);
-    }
 
     @Test
     void shouldCreditEachRowOnceThroughOverlapsAndForgottenIds() throws IOException, SQLException {
@@ -98,7 +47,8 @@ class BankMoneyTest {
                 .startsWith("Credited 2 payments, 1350.5 USD in all, labelled \"Bank transfer\"; 1 credited before,"
                         + " 1 not matched, 1 debit")
                 .contains("Not matched: line 6 (7 USD): it has no customer's reference")
-                .doesNotContain("Warning");
+                .containsOnlyOnce("Warning")
+                .contains("Warning: line 5: possible recall of 20 USD for account 1002");
         assertThat(admin("deposit", "1002", "USD", "7", "--id", "W-3")).contains("7 USD, reference \"W-3\"");
         final long sequence = exchange.commit(TestCommands.setCapacity(Capacity.NONE.with(Resource.DEPOSIT_IDS, 1)));
         exchange.commit(TestCommands.deposit(1001, USD, 1, sequence));
@@ -289,12 +239,6 @@ class BankMoneyTest {
                 .contains("0.125 has more decimals than the 2 of CHF");
     }
 
-    private static String importFile(final String content, final String... options) throws IOException {
-        final Path file = Files.writeString(folder.resolve("payments.csv"), content);
-        return admin(Stream.concat(Stream.of("import", "USD", file.toString()), Stream.of(options))
-                .toArray(String[]::new));
-    }
-
     /** Requests a withdrawal, and returns its id. */
     private static String withdraw(final long account) throws SQLException {
         admin("withdrawal-rules", "USD", "--enable");
@@ -306,29 +250,5 @@ class BankMoneyTest {
                     .await(ExchangeTestCluster.accept(gateway, request).lastSequence());
             return Sql.find(connection, "SELECT max(withdrawal_id) FROM withdrawals", row -> row.getString(1));
         }
-    }
-
-    /** Returns the amount, reference and label of each deposit that has a reference. */
-    private static List<String> deposits(final long account) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
-            new LedgerPayments(connection).await(exchange.commit(TestCommands.recordStateHash()));
-            return Sql.list(
-                    connection,
-                    "SELECT concat_ws(' ', trim_scale(decimal8(amount)), reference, label) FROM deposits"
-                            + " WHERE account_id = ? AND reference IS NOT NULL ORDER BY sequence",
-                    row -> row.getString(1),
-                    account);
-        }
-    }
-
-    private static String admin(final String... words) {
-        final String[] arguments =
-                Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
-        final StringWriter out = new StringWriter();
-        OperatorCommandLine.of(environment, arguments)
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true))
-                .execute(arguments);
-        return out.toString();
     }
 }

@@ -1,11 +1,12 @@
 package io.unidatum.exchange.cli.operator.payments;
 
+import static io.unidatum.exchange.cli.operator.payments.Statements.outcomes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generators;
 import io.unidatum.exchange.testing.property.Property;
@@ -37,12 +38,19 @@ class PaymentFileTest {
     void shouldReadAStatementInAnyEncoding(final String encoding) {
         final LocalDate first = LocalDate.of(2026, 12, 1);
 
-        assertThat(PaymentFile.read(GERMAN.getBytes(Charset.forName(encoding)), EUR)
+        assertThat(Statements.read(GERMAN.getBytes(Charset.forName(encoding)), EUR)
                         .rows())
+                .extracting(
+                        PaymentRow::line,
+                        PaymentRow::amount,
+                        PaymentRow::account,
+                        PaymentRow::date,
+                        PaymentRow::text,
+                        PaymentRow::problem)
                 .containsExactly(
-                        new PaymentRow(5, 123_450_000_000L, 1001, first, "", "mieterf33141001mller", null),
-                        PaymentRow.debit(7),
-                        new PaymentRow(8, 150_000_000_000L, 1002, first.plusDays(2), "", "rf06141002", null));
+                        tuple(5L, 123_450_000_000L, 1001L, first, "mieterf33141001mller", null),
+                        tuple(7L, -2_000_000_000L, 1001L, first.plusDays(1), "", null),
+                        tuple(8L, 150_000_000_000L, 1002L, first.plusDays(2), "rf06141002", null));
     }
 
     @ParameterizedTest
@@ -75,15 +83,16 @@ class PaymentFileTest {
     void shouldNotGuessAnAmountOrADate() {
         final byte[] file = "date;account;amount\n01/02/2027;1001;1,500".getBytes(StandardCharsets.UTF_8);
 
-        assertThatThrownBy(() -> PaymentFile.read(file, EUR))
+        assertThatThrownBy(() -> Statements.read(file, EUR))
                 .hasMessageContainingAll("line 2", "1,500", "--decimal-mark");
         assertThatThrownBy(() -> read("account;amount\n1001;1,500\n1001;2,50\n1001;2.50"))
                 .hasMessageContaining("--decimal-mark");
-        assertThatThrownBy(() -> PaymentFile.read(file, new PaymentFile.Format("EUR", 2, DecimalMark.COMMA, null)))
+        assertThatThrownBy(() -> Statements.read(file, new PaymentFile.Format("EUR", 2, DecimalMark.COMMA, null)))
                 .hasMessageContainingAll("line 2", "01/02/2027", "--date-order");
-        assertThat(PaymentFile.read(file, new PaymentFile.Format("EUR", 2, DecimalMark.COMMA, DateOrder.MONTH))
+        assertThat(Statements.read(file, new PaymentFile.Format("EUR", 2, DecimalMark.COMMA, DateOrder.MONTH))
                         .rows())
-                .containsExactly(new PaymentRow(2, 150_000_000, 1001, LocalDate.of(2027, 1, 2), "", "", null));
+                .extracting(PaymentRow::amount, PaymentRow::date)
+                .containsExactly(tuple(150_000_000L, LocalDate.of(2027, 1, 2)));
     }
 
     @ParameterizedTest
@@ -185,7 +194,10 @@ class PaymentFileTest {
         assertThatThrownBy(() -> read("1001,5\n1002,6")).hasMessageContaining("no header");
         assertThatThrownBy(() -> read("PK\u0003\u0004\u0014\u0000\u0006")).hasMessageContaining("not CSV");
         assertThatThrownBy(() -> read("account,amount\n1001,\"5")).hasMessageContaining("line 2 opens a quotation");
-        assertThatThrownBy(() -> read("account,amount,Betrag\n1001,5,6")).hasMessageContaining("two columns");
+        assertThat(Statements.stops("account,amount,Betrag\n1001,5,6"))
+                .singleElement()
+                .asString()
+                .contains("two columns");
         assertThatThrownBy(() -> read("account,Amount (USD)\n1001,5")).hasMessageContaining("not in EUR");
         assertThatThrownBy(() -> read("account,amount\n" + "1001,5\n".repeat(PaymentFile.MAX_ROWS + 1)))
                 .hasMessageContaining("more than 10000 rows");
@@ -200,22 +212,14 @@ class PaymentFileTest {
                 file[inputs.draw("position", Generators.uniformIntegers(0, file.length - 1))] =
                         inputs.draw("byte", Generators.bytes());
             }
-            final Throwable failure = catchThrowable(() -> PaymentFile.read(file, EUR));
+            final Throwable failure = catchThrowable(() -> Statements.read(file, EUR));
             if (failure != null) {
                 assertThat(failure).isInstanceOf(UserError.class);
             }
         });
     }
 
-    /** Returns each row's amount, its problem, or "debit". */
-    private static List<String> outcomes(final String text) {
-        return read(text).stream()
-                .map(row ->
-                        row.isDebit() ? "debit" : row.problem() == null ? Decimal8.format(row.amount()) : row.problem())
-                .toList();
-    }
-
     private static List<PaymentRow> read(final String text) {
-        return PaymentFile.read(text.getBytes(StandardCharsets.UTF_8), EUR).rows();
+        return Statements.read(text.getBytes(StandardCharsets.UTF_8), EUR).rows();
     }
 }

@@ -1,0 +1,137 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.payments.PaymentRow;
+import io.unidatum.exchange.client.view.AssetView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the debits that may take a customer's payment back, and holds back that payment. A debit is suspected if it has
+ * a customer's reference or a payment's id, or if the bank marks it as a reversal. Not thread safe.
+ */
+final class Recalls {
+    /** A bank may add charges to a recall, so payments explain a debit once they make up this share of it. */
+    private static final double COVERED = 0.9;
+
+    private final AssetView asset;
+    private final ImportFindings findings;
+    private final Set<Long> repeated;
+
+    /** The payments that no debit has taken yet, by account. */
+    private final Map<Long, List<PaymentRow>> byAccount;
+
+    private final Map<Long, List<PaymentRow>> byAmount;
+    private final Map<Identity, Long> accounts = new HashMap<>();
+
+    private record Identity(String reference, long amount) {}
+
+    /** {@code news} are the rows to be credited, and {@code repeated} those that were credited before. */
+    Recalls(
+            final AssetView asset,
+            final List<PaymentRow> news,
+            final List<PaymentRow> repeated,
+            final ImportFindings findings) {
+        this.asset = asset;
+        this.findings = findings;
+        this.repeated = repeated.stream().map(PaymentRow::line).collect(Collectors.toSet());
+        final List<PaymentRow> payments =
+                Stream.concat(news.stream(), repeated.stream()).toList();
+        byAccount = payments.stream()
+                .collect(Collectors.groupingBy(PaymentRow::account, Collectors.toCollection(ArrayList::new)));
+        byAmount = payments.stream().collect(Collectors.groupingBy(PaymentRow::amount));
+        payments.stream()
+                .filter(row -> !row.reference().isEmpty())
+                .forEach(row -> accounts.put(new Identity(row.reference(), row.amount()), row.account()));
+    }
+
+    /** The oldest debit chooses first, because a later debit can also take a later payment. */
+    void check(final List<PaymentRow> debits) {
+        debits.stream()
+                .sorted(Comparator.comparing(PaymentRow::date, Comparator.nullsLast(Comparator.naturalOrder())))
+                .forEach(this::check);
+    }
+
+    private void check(final PaymentRow debit) {
+        final long account = debit.account() == 0
+                ? accounts.getOrDefault(new Identity(debit.reference(), -debit.amount()), 0L)
+                : debit.account();
+        if (account != 0) {
+            report(debit, " for account " + account, take(debit, byAccount.getOrDefault(account, new ArrayList<>())));
+        } else if (debit.details().isReversal()) {
+            // Without an account, any payment of that amount may be the recalled one.
+            final List<PaymentRow> equal = byAmount.getOrDefault(-debit.amount(), List.of());
+            report(
+                    debit,
+                    "",
+                    equal.stream().filter(row -> mayPrecede(row, debit)).toList());
+        }
+    }
+
+    /** Removes the payments that best explain a debit. A debit of less than half a payment is a refund or a fee. */
+    private List<PaymentRow> take(final PaymentRow debit, final List<PaymentRow> payments) {
+        final List<PaymentRow> taken = new ArrayList<>();
+        long rest = debit.amount() == PaymentRow.UNKNOWN_DEBIT ? Long.MAX_VALUE : -debit.amount();
+        final double tolerated = rest * (1 - COVERED);
+        while (rest > tolerated) {
+            final long wanted = rest;
+            final Optional<PaymentRow> best = payments.stream()
+                    .filter(row -> row.amount() / 2 <= wanted && mayPrecede(row, debit))
+                    .min(Comparator.<PaymentRow>comparingLong(row -> Math.abs(row.amount() - wanted))
+                            .thenComparing(row -> isLater(row, debit, 0))
+                            .thenComparing(row -> repeated.contains(row.line()))
+                            .thenComparing(PaymentRow::date, Comparator.nullsLast(Comparator.reverseOrder())));
+            if (best.isEmpty()) {
+                break;
+            }
+            payments.removeIf(row -> row.line() == best.get().line());
+            taken.add(best.get());
+            rest -= best.get().amount();
+        }
+        return taken;
+    }
+
+    /** A bank may date a recall by its value date, which can be the day before the payment's booking. */
+    private static boolean mayPrecede(final PaymentRow payment, final PaymentRow debit) {
+        return !isLater(payment, debit, 1);
+    }
+
+    private static boolean isLater(final PaymentRow payment, final PaymentRow debit, final int days) {
+        return payment.date() != null
+                && debit.date() != null
+                && payment.date().toEpochDay() > debit.date().toEpochDay() + days;
+    }
+
+    private void report(final PaymentRow debit, final String owner, final List<PaymentRow> payments) {
+        final Map<Boolean, List<PaymentRow>> credited =
+                payments.stream().collect(Collectors.partitioningBy(row -> repeated.contains(row.line())));
+        final String reason =
+                "the debit in line " + debit.line() + " may recall it: if it has stayed, book it with 'deposit'";
+        credited.get(false).forEach(row -> findings.held().putIfAbsent(row.line(), reason));
+        final StringJoiner outcome = new StringJoiner("; ")
+                .setEmptyValue(
+                        "no payment in this file fits it. If it takes money back, correct the balance with 'adjust'");
+        if (!credited.get(false).isEmpty()) {
+            outcome.add(lines(credited.get(false), " is", " are") + " held back");
+        }
+        if (!credited.get(true).isEmpty()) {
+            outcome.add(
+                    lines(credited.get(true), " was", " were") + " credited before: correct the balance with 'adjust'");
+        }
+        final String amount =
+                debit.amount() == PaymentRow.UNKNOWN_DEBIT ? "a payment" : Echo.amount(-debit.amount(), asset);
+        findings.warn(debit, "possible recall of " + amount + owner + "; " + outcome);
+    }
+
+    private static String lines(final List<PaymentRow> rows, final String singular, final String plural) {
+        return "line " + rows.get(0).line()
+                + (rows.size() == 1 ? singular : " and " + (rows.size() - 1) + " more" + plural);
+    }
+}
