@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /**
  * Checks that the networks file and the exchange agree on how many coins a listed unit has. Credits and payments are
- * converted with the file's scale, so that PostgreSQL cannot change them. The exchange's scale can only make an asset
- * wait. One thread refreshes an instance, and any may read it.
+ * converted with the file's scale, so that a change in PostgreSQL cannot alter their amounts. If the exchange's scale
+ * differs, the asset's deposits and withdrawals wait. One thread refreshes an instance, and any thread may read it.
  */
 public final class AssetScales {
     private static final String ALERT_SUBJECT = "scale of ";
@@ -92,7 +92,7 @@ public final class AssetScales {
         return listed.getOrDefault(asset.asset(), (long) asset.scale());
     }
 
-    /** Returns the exchange's units that one network unit makes at a scale. */
+    /** Returns the number of the exchange's units in one network unit, at a scale. */
     private static BigDecimal factor(final NetworkAsset asset, final long scale) {
         return BigDecimal.ONE
                 .scaleByPowerOfTen(Decimal8.DECIMALS - asset.decimals())

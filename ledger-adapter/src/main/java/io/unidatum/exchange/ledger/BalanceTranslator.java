@@ -69,8 +69,8 @@ final class BalanceTranslator {
     }
 
     /**
-     * Records a transfer at its credit, which alone has the id of a move of funds. All rows get the sequence of the
-     * debit, which is in the same batch, so that the entries of one sequence sum to zero.
+     * Records a transfer at its credit event, because only that event has the id of a move of funds. All rows get the
+     * sequence of the debit, so that the entries of one sequence sum to zero. The debit is in the same batch.
      */
     private static void onTransfer(
             final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {

@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * depend on no other row, so they are {@linkplain CopyAhead copied ahead}. Each of these tables takes one batch at a
  * time, which keeps its ids ascending on disk. Everything else waits for the previous commit.
  *
- * <p>That wait is in this process, where PostgreSQL cannot detect a deadlock: a third session may wait for the later
- * transaction while it blocks the earlier one. Neither therefore waits long for a lock. If PostgreSQL refuses anything,
- * both are rolled back, and the earlier batch is written alone, which either succeeds or reports the cause.
+ * <p>That wait happens in this process, so PostgreSQL cannot detect a deadlock: a third session may wait for the later
+ * transaction while it blocks the earlier one. Both transactions therefore have a short lock timeout. If PostgreSQL
+ * refuses anything, both are rolled back. The earlier batch is then written alone, which either succeeds or reports the
+ * cause.
  *
  * <p>Not thread safe, except for {@link #abort}. An instance lasts as long as the writer's first connection.
  */
@@ -152,7 +153,8 @@ final class BatchTransactions implements AutoCloseable {
             current.awaitOrders();
             onOrdersCopied();
             current.awaitAll();
-            // A trigger may have been created since the connection opened. The copies' locks now exclude that.
+            // A trigger may have been created since the connection opened. From now on, the copies' locks prevent new
+            // ones.
             Sql.execute(connection, SecondConnection.REFUSE_TRIGGERS);
             onTradesCopied();
         } else if (next != null) {

@@ -55,7 +55,7 @@ final class CopyAhead {
         orders = all;
     }
 
-    /** Lets the trades follow the orders, unless those fail. */
+    /** Starts copying the trades once the orders are copied, unless copying the orders fails. */
     void startTrades() {
         append(() -> batch.writeTrades(connection));
     }

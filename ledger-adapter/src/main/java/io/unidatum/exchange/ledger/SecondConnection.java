@@ -17,7 +17,7 @@ final class SecondConnection implements AutoCloseable {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SecondConnection.class);
 
-    /** A failure to connect may take seconds, so this many requests are then declined without an attempt. */
+    /** Connecting may take seconds to fail. After a failure, this many requests are declined without an attempt. */
     private static final int REQUESTS_TO_SKIP = 100;
 
     /**

@@ -1,8 +1,8 @@
 package io.aeron.cluster;
 
 /**
- * Operations with which an application whose threads sleep can save wake-ups on the way to a commit. They affect when
- * positions are reported, never what it takes to commit. None of them blocks. Call them between two duty cycles of the
+ * Lets an application whose threads sleep save wake-ups on the way to a commit. These operations affect when positions
+ * are reported, but never the conditions for a commit. None of them blocks. Call them between two duty cycles of the
  * consensus module, on its thread or under a lock that excludes it.
  */
 public interface CommitControl {

@@ -7,7 +7,9 @@ package io.aeron.cluster;
  * <p>Confined to the thread of the consensus module.
  */
 final class CommitNotices {
-    /** A follower's receive window ends at the entries that it has not executed, and must not stall the log. */
+    /**
+     * Entries that a follower has not executed use up its receive window. This limit keeps them from stalling the log.
+     */
     static final long MAX_UNNOTIFIED_BYTES = 32 * 1024;
 
     private long delayNs;

@@ -3,9 +3,9 @@ package io.aeron.cluster;
 import org.agrona.DirectBuffer;
 
 /**
- * Lets an application keep a member from leading. Such a member still votes and follows. It stands only if no other can
- * win, passes its log on, and steps down before it writes an entry, so safety does not depend on the answers. All calls
- * are made on the thread of the consensus module.
+ * Lets an application keep a member from leading. Such a member still votes and follows. It stands for election only if
+ * no other member can win. It then passes its log on, and steps down before it writes an entry. Safety therefore does
+ * not depend on the application's answers. All calls are made on the thread of the consensus module.
  */
 public interface Eligibility {
     /** Whether this member may lead now. */
@@ -17,8 +17,8 @@ public interface Eligibility {
     default void onLeading() {}
 
     /**
-     * Offers the application a message from the consensus channel, on which members may exchange what they base their
-     * answers on. Members without this hook ignore an unknown template of Aeron's schema.
+     * Offers the application a message from the consensus channel. Members may use that channel to exchange the data
+     * from which they decide who may lead. Members without this hook ignore an unknown template of Aeron's schema.
      *
      * @return whether the message was the application's own.
      */

@@ -292,7 +292,7 @@ public final class IndexedBook {
     }
 
     /**
-     * Guesses behind which order a new one would rest, without searching. This serves prefetching only.
+     * Guesses the order behind which a new one would rest, without searching. Used only for prefetching.
      *
      * @param sideOrdinal the ordinal of the new order's side.
      * @param price any value.

@@ -35,7 +35,7 @@ final class ObjectOrders<T extends BookOrder> implements IndexedOrders {
         return index;
     }
 
-    /** Takes an index back. It still refers to its order until the next one is added, which callbacks rely on. */
+    /** Frees an index. Callbacks rely on the index still referring to its order until the next order is added. */
     void release(final int order) {
         free[freeCount++] = order;
     }

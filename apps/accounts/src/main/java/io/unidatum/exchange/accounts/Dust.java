@@ -27,7 +27,7 @@ record Dust(long step, long smallestWithdrawal, List<Market> markets) {
             """;
     private static final String ASSET = TERMS + "SELECT step::bigint, smallest::bigint FROM terms WHERE asset_id = ?";
 
-    /** The price's query is written to force the index of a market's trades. */
+    /** The subquery for the last price is written so that PostgreSQL must use the index of a market's trades. */
     private static final String MARKETS = TERMS + """
             SELECT other.asset_id = quote_asset, lot_size, min_notional, listing = 3, other.smallest::bigint, (
               SELECT price FROM public.trades t WHERE t.instrument_id = ANY (ARRAY[i.instrument_id])

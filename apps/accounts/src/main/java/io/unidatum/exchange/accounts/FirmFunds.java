@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What stands in the way of closing a firm's accounts, as the ledger has it. Immutable.
+ * The balances and blocks that can prevent closing a firm's accounts, as read from the ledger. Immutable.
  *
  * @param blockedAccount an account of the firm that is blocked; 0 if none is.
  * @param balances the balances above zero.
@@ -38,7 +38,7 @@ public record FirmFunds(long blockedAccount, boolean isClosed, List<Balance> bal
      * @param isDust whether the whole firm's total is {@link Dust}, and none of it is held.
      */
     public record Balance(long account, int assetId, String asset, long amount, boolean isDust) {
-        /** Encodes the command that moves it from its closed account to the house. */
+        /** Encodes the command that moves this balance from its closed account to the house. */
         public void encodeMove(final CommandEncoder commands) {
             commands.account(account)
                     .moveFunds()

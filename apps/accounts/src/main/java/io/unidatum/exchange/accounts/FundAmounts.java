@@ -65,7 +65,7 @@ public record FundAmounts(Map<String, Long> units) {
         return units.isEmpty();
     }
 
-    /** Whether none of the other amounts is larger than this one's amount of its asset. */
+    /** Whether, for every asset, this amount is at least as large as the other's. */
     boolean cover(final FundAmounts other) {
         return other.units.entrySet().stream()
                 .allMatch(each -> each.getValue() <= units.getOrDefault(each.getKey(), 0L));

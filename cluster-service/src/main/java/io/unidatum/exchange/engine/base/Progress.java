@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine.base;
 
 /**
- * Counts the steps of one long piece of work that writes no events, and tells the host now and then that it advances.
- * Otherwise clients would take the silence for a dead leader and give up their sessions.
+ * Counts the steps of a long task that writes no events, and regularly reports progress to the host. Otherwise clients
+ * would take the silence for a dead leader and give up their sessions.
  */
 public final class Progress {
     private static final int STEPS_PER_REPORT = 1 << 14;

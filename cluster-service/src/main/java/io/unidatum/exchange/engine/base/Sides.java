@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.base;
 
-/** Chooses by an order's side without a branch. Sides arrive in random order, so it would often be mispredicted. */
+/** Chooses a value by an order's side without a branch. Sides are random, so a branch would often be mispredicted. */
 public final class Sides {
     private Sides() {}
 

@@ -28,7 +28,7 @@ public final class MessageExecutor {
     private final BatchReader batch;
     private final BalancesPageWriter balancesPage;
 
-    /** The callback runs after a command that may have made markets begin or cease to refuse orders. */
+    /** The callback runs after a command that may have changed which markets refuse orders. */
     public MessageExecutor(
             final ExchangeState state,
             final JournalFramer framer,

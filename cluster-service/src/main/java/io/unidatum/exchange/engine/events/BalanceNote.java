@@ -4,7 +4,7 @@ import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.FixedText;
 
 /**
- * What a BalanceChanged event says about the cause of a change. Any part may be empty.
+ * The fields of a BalanceChanged event that describe the cause of the change. Any of them may be empty.
  *
  * @param id the id under which the change was made at most once.
  * @param reason the operator's reason, for the audit trail.

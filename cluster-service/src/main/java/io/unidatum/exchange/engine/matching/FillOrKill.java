@@ -9,9 +9,9 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.OrderRecords;
 
 /**
- * Decides whether a fill-or-kill order fills. A search that fails leaves the book as it was, so it could be repeated at
- * will, and reads only a limited number of orders. Beyond those, the totals of the price levels decide, provided that
- * all of their quantity can trade with the order.
+ * Decides whether a fill-or-kill order fills. A failed search leaves the book unchanged, so a customer could repeat it
+ * at will. The search therefore reads only a limited number of orders. Beyond that limit, the totals of the price
+ * levels decide, provided that all of their quantity can trade with the order.
  */
 final class FillOrKill {
     private final ExchangeState state;
@@ -44,7 +44,7 @@ final class FillOrKill {
         if (!state.overdue.mayExist()) {
             return true;
         }
-        // Overdue orders have been removed only as far as the search reads, and the totals include the others.
+        // Overdue orders have been removed only up to the search's limit. The totals still include those beyond it.
         overdueRemoval.clearWayOf(order, Long.MAX_VALUE);
         return totalsSuffice(order, worstTicks);
     }

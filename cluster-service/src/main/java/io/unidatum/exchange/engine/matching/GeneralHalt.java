@@ -10,8 +10,8 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 
 /**
- * Halts all markets, and later restores each one's status with the time that was left of it. Each instrument notes its
- * own part in its {@link Lifecycle}, and has the end of the halt as its deadline. The general halt lasts for as long as
+ * Halts all markets, and later restores each market's status with its remaining duration. Each instrument stores that
+ * status in its {@link Lifecycle}, and has the end of the halt as its deadline. The general halt lasts for as long as
  * any instrument is part of it.
  */
 public final class GeneralHalt {
@@ -78,7 +78,7 @@ public final class GeneralHalt {
         return refusals == 0 || refusals < listed.size() ? RejectReason.NONE : RejectReason.BOOK_CROSSED;
     }
 
-    /** Halts one market. During a general halt, its own halt begins when that one ends. */
+    /** Halts one market. During a general halt, a timed halt of the market begins when the general halt ends. */
     public void halt(final Instrument instrument, final long durationNs, final FixedText reason) {
         if (durationNs != 0) {
             setOrDefer(instrument, InstrumentStatus.HALTED, durationNs, reason, true);

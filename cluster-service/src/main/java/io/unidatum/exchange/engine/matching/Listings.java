@@ -53,7 +53,9 @@ public final class Listings {
         return auctionNs < 0 || auctionNs > longest ? RejectReason.INVALID_DURATION : RejectReason.NONE;
     }
 
-    /** Gives an instrument that has just been created, and so is listed and open, the state that it is to have. */
+    /**
+     * Announces a new instrument, or starts its auction or halt, if needed. An instrument is created listed and open.
+     */
     public void begin(
             final Instrument instrument, final ListingState listing, final long openTime, final long auctionNs) {
         if (listing == ListingState.ANNOUNCED) {
@@ -63,7 +65,10 @@ public final class Listings {
         }
     }
 
-    /** Announces an instrument, unless it is already announced in this way. An opening time of 0 means when told. */
+    /**
+     * Announces an instrument, unless it is already announced with the same time and auction. With an opening time of
+     * 0, it waits for an operator to open it.
+     */
     public void announce(
             final Instrument instrument, final long openTime, final long auctionNs, final FixedText reason) {
         final Lifecycle lifecycle = instrument.lifecycle;

@@ -10,12 +10,12 @@ import io.unidatum.exchange.engine.state.OrderRecords;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Finds the first of an account's open orders in an instrument or on a side, and remembers its id. The next mass cancel
- * need not read the account's older orders again, which matters because no rate limit refuses it. What is remembered
- * only saves time, and is not replicated state.
+ * Finds an account's first open order in an instrument or on a side, and caches its id. The next mass cancel then skips
+ * the account's older orders, which matters because mass cancels have no rate limit. The cache only saves time, and is
+ * not replicated state.
  */
 final class MassCancelCursors {
-    /** Reading fewer orders than this is too quick to be worth an entry. */
+    /** An account with fewer open orders gets no cache entry, because reading them all is quick. */
     private static final int MIN_ORDERS = 64;
 
     private static final int MAX_ENTRIES = 1 << 16;
@@ -35,7 +35,8 @@ final class MassCancelCursors {
     }
 
     /**
-     * Returns an order of the account before which none is selected, or NO_ORDER if none is selected at all.
+     * Returns the account's order at which a mass cancel can start, or NO_ORDER if the mass cancel selects none. The
+     * instrument and the sides select no earlier order.
      *
      * @param instrument null for all instruments.
      */

@@ -17,8 +17,9 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Cancels {@linkplain OverdueOrders overdue orders} ahead of their slice, because something is about to meet them. It
- * runs before matching, so the order book needs no notion of time, and an order never rests across an overdue one.
+ * Cancels {@linkplain OverdueOrders overdue orders} before their scheduled removal, because an order or a command is
+ * about to reach them. This happens before matching, so the order book needs no notion of time. It also ensures that no
+ * order rests at a price that crosses an overdue one.
  */
 public final class OverdueRemoval {
     /** Ids are stored instead of indexes, because cancelling one order can close another. */
@@ -124,7 +125,7 @@ public final class OverdueRemoval {
                 return true;
             }
             if (hadExit && lists.exit(order) == NO_ORDER) {
-                // Exits would cancel the entry only after the matching that is about to begin.
+                // The entry has lost its exits. The class Exits would cancel it too late: after the coming match.
                 execution.cancel(order, CancelReason.OTO, null);
                 return true;
             }
@@ -175,7 +176,10 @@ public final class OverdueRemoval {
         }
     }
 
-    /** Self-trade prevention, the reduce-only rule and a fill of its other leg can each remove a maker untraded. */
+    /**
+     * A maker can leave the book without trading: by self-trade prevention, by the reduce-only rule, or because its
+     * other leg fills.
+     */
     private boolean isCertainToTrade(final int maker, final int taker) {
         return accounts.master(orders.account(maker)) != accounts.master(orders.account(taker))
                 && (!orders.isGuarded(maker) || ReduceOnly.allowedLots(state, maker) >= orders.leaves(taker))

@@ -58,7 +58,7 @@ public final class TermsChange {
         new MassCancellation(state, execution).cancel(lost.sortedIds(), CancelReason.MARKET_CHANGED);
         execution.exits().catchUp(new Outcome());
         final long[] ids = kept.toLongArray();
-        // The scan's order depends on where this node has stored the orders, and that of the events must not.
+        // The scan's order depends on where this node stores the orders. Sort, so that all nodes write the same events.
         Arrays.sort(ids);
         final IntArrayList open = new IntArrayList();
         for (final long id : ids) {

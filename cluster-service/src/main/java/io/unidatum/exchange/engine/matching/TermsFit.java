@@ -19,7 +19,7 @@ final class TermsFit {
     private final ListTerms lists;
     private final StopLosses stopLosses;
 
-    /** The fewest present ticks that are a whole number of new ones, and likewise for lots. */
+    /** The smallest number of present ticks that makes a whole number of new ticks, and likewise for lots. */
     private final long tickStep;
 
     private final long lotStep;
@@ -44,7 +44,9 @@ final class TermsFit {
         lotStep = newLotSize / greatestCommonDivisor(newLotSize, instrument.lotSize());
     }
 
-    /** Whether an order must be cancelled, because it does not fit or because it ends with one that does not. */
+    /**
+     * Whether an order must be cancelled, because it does not fit or because it depends on an order that does not fit.
+     */
     boolean isLost(final int order) {
         if (isLostInPair(order)) {
             return true;
@@ -57,8 +59,8 @@ final class TermsFit {
     }
 
     /**
-     * Returns the price that an order is to have, in present ticks. A protection price is not of its owner's choosing,
-     * so it is tightened until it fits. That never needs a larger hold.
+     * Returns an order's price after the change, in present ticks. The owner of a market order did not choose its
+     * protection price, so that price is tightened until it fits. A tighter price never needs a larger hold.
      */
     long fittedTicks(final int order) {
         if (!roundsDerivedPrices) {
@@ -72,8 +74,8 @@ final class TermsFit {
     }
 
     /**
-     * Returns the trigger that an order is to have, in present ticks. That of a trailing stop is rounded down, or up if
-     * the last price would then trigger a waiting buy.
+     * Returns an order's trigger after the change, in present ticks. A trailing stop's trigger is rounded down. It is
+     * rounded up instead if the last price would otherwise trigger a waiting buy.
      */
     long fittedStopTicks(final int order) {
         final long ticks = terms.stopTicks(order);
@@ -87,7 +89,7 @@ final class TermsFit {
         return wouldTrigger ? roundUp(ticks) : roundDown(ticks);
     }
 
-    /** Returns the peak that a trailing stop is to have, in present ticks. */
+    /** Returns a trailing stop's peak after the change, in present ticks. */
     long fittedPeak(final int order) {
         return roundsDerivedPrices ? roundDown(terms.trailingPeak(order)) : terms.trailingPeak(order);
     }
@@ -103,7 +105,9 @@ final class TermsFit {
         return missing > instrument.ticks(Long.MAX_VALUE) - ticks ? ticks : ticks + missing;
     }
 
-    /** That version moves only the protection price of a conditional order outside the book, towards its trigger. */
+    /**
+     * Encoding version 12 moves only the protection price of a conditional order outside the book, towards its trigger.
+     */
     private long ticksOfVersion12(final int order) {
         final long ticks = orders.price(order);
         final long excess = ticks % tickStep;

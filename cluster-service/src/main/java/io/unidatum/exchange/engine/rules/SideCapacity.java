@@ -10,12 +10,13 @@ import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * Shares out the quantity that one side of a book can hold, which is 63 bits. Bids far below the market cost almost
- * nothing, so one customer could otherwise take it all.
+ * Divides the capacity of one side of a book among firms. A side's total quantity must fit in 63 bits. Bids far below
+ * the market cost almost nothing, so one customer could otherwise use up the capacity.
  *
- * <p>The first half is open to any order, and callers on the hot path test that themselves with
- * {@link Instrument#hasAmpleRoomFor}. The second half is closed to cheap bids. Whoever trades alone in a market decides
- * what is cheap, so the last quarter is also closed to a firm that would then hold more than remains free.
+ * <p>The first half is open to any order. Callers on the hot path test that themselves with
+ * {@link Instrument#hasAmpleRoomFor}. The second half is closed to cheap bids. But a firm that trades alone in a market
+ * sets the last price, which defines a cheap bid. The last quarter is therefore also closed to a firm that would then
+ * hold more than remains free.
  */
 public final class SideCapacity {
     /** The most open orders that are added up for one command. A firm with more gets none of the last quarter. */

@@ -14,7 +14,7 @@ public final class AccountDetails {
     private static final int[] NO_ACCOUNTS = {};
     private static final long[] NO_IDS = {};
 
-    /** What an account without an entry reads. It is never changed. */
+    /** The values for accounts that have no entry. Never changed. */
     private final Entry defaults = new Entry();
 
     private Entry[][] pages = new Entry[0][];

@@ -53,7 +53,9 @@ public final class Lifecycle {
         durationAfterHaltNs = durationNs;
     }
 
-    /** Whether a general halt has restored or spared the present status, so that resuming all markets leaves it. */
+    /**
+     * Whether a general halt restored the present status or left it alone. Resuming all markets keeps such a status.
+     */
     public boolean keepsStatus() {
         return keepsStatus;
     }

@@ -52,7 +52,8 @@ public final class OrderConversion {
         final OrderPlace place = terms.waitingPlace(order);
         final long leaves = lots(orders.leaves(order));
         if (place == OrderPlace.TRIGGERED || place == OrderPlace.PENDING) {
-            // These are not sorted by price, and a triggered order must keep its place in the queue.
+            // Triggered and pending orders are not sorted by price. A triggered order must also keep its place in the
+            // queue.
             triggers.resize(order, leaves);
             restate(order, leaves);
             return;

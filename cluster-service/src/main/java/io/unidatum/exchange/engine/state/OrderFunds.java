@@ -65,7 +65,7 @@ public final class OrderFunds {
         return terms.isSecondLeg(order) ? own : Math.max(own, needOfOtherLeg(order, promisedLots, own));
     }
 
-    /** Returns the hold that a tied order's holder would need if the order moved to a new price, or OVERFLOW. */
+    /** Returns the hold that a tied order, together with its other leg, would need at a new price, or OVERFLOW. */
     public long tiedHoldAt(final int order, final long ticks) {
         final long promisedLots = lists.contains(order) ? lists.promisedLots(terms.holder(order)) : 0;
         final long own = needWith(order, ticks, promisedLots);

@@ -7,8 +7,8 @@ import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
  * Recognises overdue orders: those that are still open although their expiry time, dead-man timer or connection's grace
- * period has passed. They exist only while more is due than one step removes, and they never trade. Whether an order is
- * overdue follows from the deadlines and the time, so neither the order nor a snapshot records it.
+ * period has passed. They exist only when more orders are due than one step can remove. They never trade. Whether an
+ * order is overdue follows from the deadlines and the time, so neither the order nor a snapshot records it.
  */
 public final class OverdueOrders {
     private int searchLimit = EngineLimits.OVERDUE_SEARCH_LIMIT;
@@ -43,7 +43,7 @@ public final class OverdueOrders {
         hasBacklog = state.deadlines.next() <= state.time() || !state.purges.isEmpty();
     }
 
-    /** Whether any order may be overdue. This is all that trading pays for while none is. */
+    /** Whether any order may be overdue. While none is, this check is the only cost that trading bears. */
     public boolean mayExist() {
         return hasBacklog && state.tradesAroundOverdueOrders();
     }
@@ -62,8 +62,8 @@ public final class OverdueOrders {
     }
 
     /**
-     * Returns the oldest overdue order among an order and those whose end could end it, or NO_ORDER if there is none.
-     * These are its other leg and, for an entry, its exits.
+     * Returns the oldest overdue order among an order, its other leg and, for an entry, its exits. Cancelling any of
+     * these could end the order. Returns NO_ORDER if none is overdue.
      */
     public int firstAffecting(final int order) {
         final int leg = firstOfPair(terms.holder(order));

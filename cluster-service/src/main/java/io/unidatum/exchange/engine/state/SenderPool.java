@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.TreeSet;
 
 /**
- * A set of senders whose windows share a limit, from the least recently used to the most. Using a sender does not touch
- * the set, because that happens for every command. A sender is instead moved back when an eviction comes across it.
+ * A set of senders whose windows share a limit, ordered from the least to the most recently used. Every command uses a
+ * sender, so a use does not reorder the set. Instead, an eviction moves each sender that it reaches to its correct
+ * place.
  */
 final class SenderPool {
     private static final Comparator<Sender> QUEUE_ORDER =

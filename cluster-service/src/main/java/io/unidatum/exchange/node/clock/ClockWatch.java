@@ -9,16 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this member's system clock with those of the others, and keeps it from leading while that clock is wrong or
- * unknown. It measures all the time, so that a failover need not wait for a measurement. Confined to the thread of the
- * consensus module, except for {@link #verdict()}.
+ * Compares this member's system clock with the other members' clocks. The member may not lead while its clock is wrong
+ * or unknown. The clocks are measured continuously, so that a failover need not wait for a measurement. Confined to the
+ * thread of the consensus module, except for {@link #verdict()}.
  */
 public final class ClockWatch implements Eligibility {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClockWatch.class);
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Spans several probes, so that a leader stays if all clocks are stepped together. */
+    /** Spans several probes, so that the leader does not hand over when all clocks are changed together. */
     private static final long HAND_OVER_DELAY_NS = 4 * PROBE_INTERVAL_NS;
 
     private final int memberId;

@@ -95,7 +95,7 @@ public final class ClusterTime implements ClusterClock {
         clock.set(Math.max(clock.systemTime(), followerTimeNs()));
     }
 
-    /** How far the slowest leader's time has advanced since this process started. */
+    /** The least that any leader's time can have advanced since this process started, allowing for slewing. */
     private long leastElapsedNs() {
         final long elapsedNs = clock.ticks() - startTicksNs;
         return elapsedNs - (long) (elapsedNs * SlewedClock.MAX_SLEW);

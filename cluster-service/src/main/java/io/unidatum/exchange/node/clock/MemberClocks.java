@@ -66,8 +66,9 @@ final class MemberClocks {
         } else if (verdict == ClockVerdict.WRONG) {
             accepted.isSet = false;
         } else if (systemTimeNs > exchangeTimeNs && isUnchanged(own)) {
-            // What a member has executed falls behind while the log is idle or the member is slow, and when a new
-            // leader executes entries from before the outage. None of that makes a clock wrong that was right.
+            // A member's view of the exchange's time falls behind while the log is idle or the member is slow. It also
+            // does when a new leader executes entries from before the outage. So a clock that was accepted and has not
+            // changed stays plausible.
             return ClockVerdict.PLAUSIBLE;
         }
         return verdict;
@@ -97,7 +98,7 @@ final class MemberClocks {
 
         final long distanceNs = Math.abs(own.systemOffsetNs - exchangeOffsetNs);
         if (known < majority) {
-            // Any majority then includes a member of a build that reports no clock, and that one can lead instead.
+            // Every majority then includes a member whose build reports no clock, and that member can lead instead.
             return distanceNs <= TOLERANCE_NS ? ClockVerdict.PLAUSIBLE : ClockVerdict.UNKNOWN;
         }
         // One member must lead. The margin keeps measurement errors from making each member defer to the other.

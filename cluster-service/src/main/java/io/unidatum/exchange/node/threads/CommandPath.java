@@ -44,7 +44,8 @@ final class CommandPath {
                 .newMember(waker -> hasPublished.get() && hasPublished.getAndSet(false))
                 .sparingDriverIf(() -> loop.trySend(onRecorded))
                 .withoutTimers();
-        // The pass that sends a pending notice comes soon enough for whatever else the service needs of the loop.
+        // While a notice is pending, the service need not wake the loop: the pass that sends the notice comes soon
+        // enough.
         serviceIdle =
                 loop.group().newMember(waker -> false).sparingDriverIf(() -> isNoticePending && loop.trySend(isSteady));
         archiveIdle = loop.group().newMember(this::wakesArchive);
@@ -106,7 +107,7 @@ final class CommandPath {
         }
     }
 
-    /** While commands flow, the archive works once for each notice, and its other duties wait for that too. */
+    /** While commands flow, the archive is woken only once per commit notice. Its other duties wait until then too. */
     private boolean wakesArchive(final IdleStrategy waker) {
         return waker == serviceIdle ? !isNoticePending : System.nanoTime() - appendedNs >= IN_FLIGHT_NS;
     }

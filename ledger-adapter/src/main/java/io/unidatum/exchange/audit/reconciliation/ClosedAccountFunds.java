@@ -6,7 +6,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Notes the money of closed accounts, whichever way it has arrived. Their owners can neither see nor withdraw it. */
+/** Reports the funds in closed accounts, however they got there. Their owners can neither see nor withdraw them. */
 final class ClosedAccountFunds {
     private static final int MAX_NOTES = 20;
     private static final String FUNDS = """

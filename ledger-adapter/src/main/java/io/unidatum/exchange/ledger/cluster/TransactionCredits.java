@@ -15,8 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the credits of a chain transaction. Operators, custodians and networks each derive another deposit id from it,
- * and some of those depend on its spelling, so the cluster cannot tell that they are one payment. Stateless.
+ * Finds the credits of a chain transaction. Operators, custodians and networks each derive a different deposit id from
+ * the transaction id, and some deposit ids depend on its spelling. The cluster therefore cannot tell that they are one
+ * payment. Stateless.
  */
 public final class TransactionCredits {
     private static final Pattern TRANSACTION = Pattern.compile("(?:0[xX])?([0-9a-fA-F]{64})");
@@ -39,7 +40,7 @@ public final class TransactionCredits {
               AND n.asset = (SELECT name FROM assets WHERE asset_id = ?)
               AND (l.deposit_id IS NOT NULL OR n.state NOT IN ('gone', 'unclaimed'))""";
 
-    /** Who credits a payment. DeCoin's deposits have the id that an operator's have, and count as those. */
+    /** Who credits a payment. DeCoin deposits use the same ids as operator deposits, and count as such. */
     public enum Source {
         OPERATOR,
         CUSTODIAN,
@@ -113,7 +114,7 @@ public final class TransactionCredits {
         final Map<String, Source> sources = new HashMap<>(Map.of(digits, Source.OPERATOR));
         for (final String spelling :
                 List.of(typed, digits, upper, "0x" + digits, "0x" + upper, "0X" + digits, "0X" + upper)) {
-            // Earlier releases took an operator's id with a prefix for a text, and hashed it.
+            // Earlier releases treated an operator's transaction id with a prefix as plain text, and hashed it.
             final byte[] text = ("io.unidatum.exchange deposit\n" + spelling).getBytes(StandardCharsets.UTF_8);
             sources.put(hex.formatHex(Sha256.of(text)), Source.OPERATOR);
             sources.put(hex.formatHex(custodianId(spelling)), Source.CUSTODIAN);

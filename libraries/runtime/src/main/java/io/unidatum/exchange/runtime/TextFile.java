@@ -27,7 +27,7 @@ public final class TextFile {
 
     private TextFile() {}
 
-    /** Thrown for content that is not text in a known encoding. The message names the file and the cure. */
+    /** Thrown for content that is not text in a known encoding. The message names the file and says how to fix it. */
     public static final class EncodingException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Starts a server on the port of one that has just been closed. The port can stay bound for a moment, because a process
- * that another test is starting has a copy of each of this JVM's sockets until it has closed them.
+ * Starts a server on the port of one that has just been closed. The port can stay bound for a moment: a child process
+ * that another test is starting inherits this JVM's sockets, and holds them until it has closed its copies.
  */
 public final class Rebinding {
     private static final Duration LIMIT = Duration.ofSeconds(10);

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.benchmarks;
 
 /**
- * What a thread, a process or a group of them has used.
+ * The CPU time and wake-ups of a thread, a process or a group of them.
  *
  * @param wakeUps how often a thread was put on a core, whether it had slept or been preempted.
  */

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What processes have used between two {@link ProcessorTimes}.
+ * The CPU time and wake-ups of processes between two {@link ProcessorTimes}.
  *
  * @param threads by names such as {@code gateway/media-driver}. Threads of the same name are added up.
  */
@@ -22,7 +22,7 @@ public record UsageInterval(double seconds, Map<String, Usage> processes, Map<St
                 .reduce(Usage.NONE, Usage::plus);
     }
 
-    /** Subtracts what would have been used in the same time at the rates of another interval. */
+    /** Subtracts a baseline's usage, scaled to the length of this interval. */
     public UsageInterval netOf(final UsageInterval baseline) {
         final double factor = seconds / baseline.seconds;
         return new UsageInterval(

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a process from running beside nodes that are outside the {@link UpgradeWindow}.
  *
- * <p>Any such node prevents the start. A silent node proves nothing, so it is asked again until it responds. A process
- * that already runs gives way only to a majority of old nodes: otherwise one forgotten host that is switched on could
- * stop the whole exchange. Not thread safe.
+ * <p>One old node is enough to prevent the start. A silent node may be old too, so it is asked again until it responds.
+ * A running process stops only if a majority of the nodes are old. Otherwise one forgotten host that is switched on
+ * could stop the whole exchange. Not thread safe.
  */
 final class OldNodeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(OldNodeWatch.class);

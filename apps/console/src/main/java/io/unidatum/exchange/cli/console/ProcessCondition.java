@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * The state of one process by itself, from which both its row and its stage on the overview are drawn.
+ * The state of one process, regardless of the others. The overview uses it for the process's row and for its stage.
  *
  * @param status in lower case, such as {@code up}, {@code degraded} or {@code no answer}.
  * @param problem the reason that the process gives; empty if it gives none.
@@ -15,7 +15,7 @@ import java.util.Objects;
 record ProcessCondition(String status, String problem) {
     static final String UP = "up";
 
-    /** A gateway's overall status covers the whole exchange, so its own is taken from its components. */
+    /** A gateway's overall status covers the whole exchange, so the status of the process comes from its components. */
     static ProcessCondition of(final StatusSample.Facts facts) {
         if (facts.health().code() == 0) {
             return new ProcessCondition("no answer", "");

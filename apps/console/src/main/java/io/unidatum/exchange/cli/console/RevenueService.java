@@ -86,7 +86,9 @@ final class RevenueService {
         });
     }
 
-    /** Returns a whole report as CSV. A file outlives the page's warning, so it waits for current sums. */
+    /**
+     * Returns a whole report as CSV. Refuses while the sums are behind, because a file cannot show the page's warning.
+     */
     Map<String, Object> file(final Call call) {
         final Selection selection = Selection.of(call);
         return query((connection, isCurrent) -> {

@@ -20,8 +20,8 @@ import io.unidatum.exchange.sbe.order.MoveFundsDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**
- * Handles MoveFunds, which pays the exchange's own funds to a customer's account, or gives the rest of a closed account
- * to the house. Unlike two adjustments, it leaves the supply of the asset as it is.
+ * Handles MoveFunds, which pays the exchange's own funds to a customer's account, or moves a closed account's remaining
+ * balance to the house. Unlike two adjustments, a move does not change the supply of the asset.
  */
 public final class MoveFundsHandler implements CommandHandler {
     /** The credit is the second event, and carries the id. */
@@ -65,7 +65,8 @@ public final class MoveFundsHandler implements CommandHandler {
         if (!reasonText.isPrintable() || reference == null) {
             return RejectReason.INVALID_NAME;
         }
-        // The id is checked first, so that a repeated move is recognised as such whatever has happened since.
+        // Check the id before the accounts, so that a repeated move is reported as a duplicate even if they have
+        // changed.
         final Bytes32 id = Keys.read(decoder.moveId());
         RejectReason reason = ids.check(id, decoder.checkedSequence());
         if (reason == RejectReason.NONE) {

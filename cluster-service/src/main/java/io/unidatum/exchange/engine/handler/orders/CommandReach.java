@@ -18,8 +18,9 @@ import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 
 /**
- * Finds what the checks of an order command will read, and has the overdue orders there removed: the order that it
- * changes, and the top of the book up to each of its prices. The command's fields have not been validated yet.
+ * Removes the overdue orders that the checks of an order command would read. The checks read the order that the command
+ * changes, and the top of the book up to each of the command's prices. The command's fields have not been validated
+ * yet.
  */
 public final class CommandReach {
     private final NewOrderDecoder newOrder = new NewOrderDecoder();

@@ -50,7 +50,7 @@ enum EntrySource {
                 + " WHERE instrument_id = r.instrument_id LIMIT 1) i, " + function + ")";
     }
 
-    /** Returns the start of a span, cut so that it has about the given number of rows in each index range at most. */
+    /** Returns the first part of a span, cut so that no index range has much more than {@code count} rows in it. */
     Span head(final Connection connection, final List<Long> accounts, final Span span, final int count)
             throws SQLException {
         final long lastId = query(connection, "SELECT min(r.id)" + rows, "OFFSET " + count + " LIMIT 1", accounts, span)

@@ -51,7 +51,7 @@ final class OrderFills {
         }
         final Span always = Span.newest(MAX_FILLS);
         final boolean isTruncated = read(connection, always.during(firstNs, lastNs + 1)) == MAX_FILLS;
-        // The time of an older release could step back, which may have put a fill outside its order's lifetime.
+        // In older releases, time could step back, so a fill may lie outside its order's lifetime.
         if (!isTruncated && orders.values().stream().anyMatch(Order::lacksFills)) {
             orders.values().forEach(order -> order.fills().clear());
             read(connection, always);

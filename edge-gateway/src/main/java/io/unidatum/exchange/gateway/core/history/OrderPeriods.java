@@ -12,8 +12,8 @@ import java.util.Map;
  * Chooses the periods in which to look for orders by id. A query without a time range would lock and plan every
  * partition and all its indexes.
  *
- * <p>Ids increase with time, so a binary search finds an order's partition. The time of an older release could step
- * back at an election, so all other periods follow the likely ones. Not thread safe.
+ * <p>Ids increase with time, so a binary search finds an order's partition. In older releases, time could step back at
+ * an election, so all other periods are searched after the likely ones. Not thread safe.
  */
 final class OrderPeriods {
     /** The most periods of partitions that one query reads. */
@@ -28,7 +28,7 @@ final class OrderPeriods {
     private static final String FIRST_ID =
             "SELECT order_id FROM orders WHERE created_at >= ? AND created_at < ? ORDER BY order_id LIMIT 1";
 
-    /** A period with rows. Its number counts the empty ones too, since a query that spans them locks them. */
+    /** A period that has rows. The numbering includes empty periods, because a query that spans them locks them too. */
     private record Period(int number, long fromNs, long beforeNs) {}
 
     private final Connection connection;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the totals of a firm's accounts at a point in the past, by taking their later entries off today's balances.
- * If some of those are archived, it adds up the earlier ones instead.
+ * Computes the totals of a firm's accounts at a point in the past, by subtracting the later entries from today's
+ * balances. If some of the later entries are archived, it adds up the earlier entries instead.
  *
  * <p>The work is divided into steps, so that a long history does not keep other customers' queries waiting. The steps
  * need no common snapshot, because entries never change. One thread at a time may use it.

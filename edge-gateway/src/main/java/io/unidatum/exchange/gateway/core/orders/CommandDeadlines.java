@@ -18,11 +18,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Turns the time of a request into the validUntil of its commands. Cluster time may be hours from real time, so only
- * the request's age is carried over. Thread safe.
+ * Turns the time of a request into the validUntil of its commands. Cluster time may differ from real time by hours, so
+ * only the request's age is carried over. Thread safe.
  *
- * <p>From encoding version 12 on, the state machine decides what is late. An older cluster has one time for both the
- * deadline and the end of its memory. That time is spent on the memory, and lateness is decided here.
+ * <p>From encoding version 12 on, the state machine decides whether a command is late. An older cluster uses validUntil
+ * both as the deadline and as the time until which it remembers the request. For such a cluster, validUntil is set to
+ * the end of the retry period, and this class decides whether the command is late.
  */
 public final class CommandDeadlines {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -38,7 +39,7 @@ public final class CommandDeadlines {
     /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
     private static final long MAX_LIFE_MS = 28_000;
 
-    /** Cluster time that is further from real time than this runs slow or fast until they agree. */
+    /** If cluster time differs from real time by more than this, it runs slow or fast until they agree. */
     private static final long IN_STEP_MS = 2_000;
 
     /** Cluster time approaches real time by running fast or slow, by at most one part in this many. */
@@ -95,12 +96,12 @@ public final class CommandDeadlines {
     }
 
     /**
-     * Converts a recent cluster time to real time, in ns. The result errs late, because an early one would make the
-     * copy of a request look newer than its original.
+     * Converts a recent cluster time to real time, in ns. In doubt the result is too late, because a result that is too
+     * early would make the copy of a request look newer than its original.
      */
     long realTimeNs(final long timeNs) {
         final long aheadMs = clusterAheadMs.getAsLong();
-        // What preceded a jump of cluster time is known only to be no later than the jump.
+        // For a time before a jump of cluster time, the jump is the only known upper bound.
         final long latestNs = Math.max(timeNs, lastJumpNs.getAsLong());
         if (aheadMs > IN_STEP_MS) {
             return latestNs - TimeUnit.MILLISECONDS.toNanos(aheadMs);
@@ -112,8 +113,9 @@ public final class CommandDeadlines {
     }
 
     /**
-     * Does for a command of the binary port what {@link ConnectionOrder} does for a request, and then
-     * {@linkplain #adaptToCluster adapts} it. Does not allocate.
+     * Keeps a cancel from the binary port from counting as older than the connection's earlier commands, as
+     * {@link ConnectionOrder} does for requests. Then {@linkplain #adaptToCluster adapts} the command. Does not
+     * allocate.
      *
      * @param latestNs the result for the connection's previous command, or 0.
      */
@@ -126,7 +128,9 @@ public final class CommandDeadlines {
         return Math.max(latestNs, Math.min(validUntil, clusterTimeNs.getAsLong()));
     }
 
-    /** Changes a cancel's validUntil so that a cluster without cut-offs ends at least what a newer one would. */
+    /**
+     * Changes a cancel's validUntil so that a cluster without cut-offs cancels at least the same orders as a newer one.
+     */
     void adaptToCluster(final MutableDirectBuffer command, final int offset) {
         final long validUntil = validUntil(command, offset);
         if (encodingVersion.getAsInt() >= EncodingVersions.CUTOFFS || validUntil == ValidUntil.REPLAY_ONLY) {
@@ -140,7 +144,7 @@ public final class CommandDeadlines {
                 validUntil(command, offset, endOfMemoryNs());
             }
         } else if (maySpare(command, offset)) {
-            // Version 12 spares from the stated time on, and reports that only for a mass cancel.
+            // Version 12 spares the orders accepted after the stated time, but reports that only for a mass cancel.
             final long cutoffNs = ValidUntil.cutoffNs(validUntil);
             final boolean spares = isMassCancel(command, offset) && cutoffNs < clusterTimeNs.getAsLong();
             final long timeNs = spares ? cutoffNs : ValidUntil.deadlineNs(validUntil);
@@ -148,7 +152,10 @@ public final class CommandDeadlines {
         }
     }
 
-    /** A kill switch ends all orders, and an order id is never reused. */
+    /**
+     * Whether a cancel may spare newer orders. A kill switch never does. A cancel by order id need not, because order
+     * ids are never reused.
+     */
     private static boolean maySpare(final DirectBuffer command, final int offset) {
         return isCancelOrder(command, offset)
                 ? orderId(command, offset) == 0
@@ -183,7 +190,7 @@ public final class CommandDeadlines {
         command.putLong(offset + VALID_UNTIL, value, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Returns the cluster time of a cancel. In doubt it errs towards the present, so that more is cancelled. */
+    /** Returns the cluster time of a cancel. In doubt it chooses the later time, so that more orders are cancelled. */
     private long cancelTimeMs(final RequestTime time, final long nowMs) {
         final long aheadMs = clusterAheadMs.getAsLong();
         if (aheadMs < 0) {

@@ -62,7 +62,7 @@ final class CommandLimits {
             case OpenSenderDecoder.TEMPLATE_ID -> senders.tryTake(firmOf.applyAsLong(account));
             case SetDeadManTimerDecoder.TEMPLATE_ID, SetFirmDeadManTimerDecoder.TEMPLATE_ID ->
                 timers.tryTake(firmOf.applyAsLong(account));
-            // The end of a connection cancels orders, and needs no limit because it follows an opening.
+            // Closing a connection cancels orders. It needs no limit, because each opening has been charged.
             case SetConnectionDecoder.TEMPLATE_ID ->
                 command.getByte(offset + CONNECTION_STATE) != ConnectionState.OPEN.value()
                         || connections.tryTake(firmOf.applyAsLong(account));

@@ -5,11 +5,12 @@ import java.util.function.IntSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Shares out the slots of the cluster client's window, which has twice the size at which it counts as full.
+ * Divides the slots of the cluster client's window among firms. The window counts as full when half of its slots are in
+ * use.
  *
- * <p>Until it is full, slots are not counted by firm, so a command needs neither a lock nor an allocation. Of the
- * second half, a quarter is a {@link Reserve} for the orders of firms that hold little of it, a quarter is open to
- * commands that are exempt from overload, such as retries, and half is a reserve for those that reduce risk.
+ * <p>Until then, slots are not counted by firm, so a command needs neither a lock nor an allocation. The second half
+ * has three parts. A quarter is a {@link Reserve} for the orders of firms that hold little of that reserve. A quarter
+ * is open to commands that are exempt from overload, such as retries. Half is a reserve for commands that reduce risk.
  * Thread safe.
  */
 public final class CommandWindow {

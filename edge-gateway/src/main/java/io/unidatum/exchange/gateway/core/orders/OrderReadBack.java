@@ -59,7 +59,10 @@ record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders acc
         return ofChange(((BatchEntry.Amend) entry).target(), result).thenApply(List::of);
     }
 
-    /** A cancel expires only if it has spared its order. */
+    /**
+     * Returns the order after a cancel. EXPIRED_COMMAND here means that the order was newer than the cancel, and was
+     * spared.
+     */
     CompletableFuture<PlacedOrder> ofCancel(final OrderRef target, final CommandResult result) {
         return result.rejectReason() == RejectReason.EXPIRED_COMMAND
                 ? CompletableFuture.failedFuture(RejectTable.SPARED.exception())

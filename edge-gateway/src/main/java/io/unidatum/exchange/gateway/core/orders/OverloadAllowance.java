@@ -27,12 +27,12 @@ final class OverloadAllowance {
         this.periodStartNs = clock.nanoTime();
     }
 
-    /** Takes nothing, because a request is checked at several stages before it is admitted. */
+    /** Does not charge the firm, because a request is checked at several stages before it is admitted. */
     boolean hasRoom(final long account) {
         return current().hasRoom(account, 1);
     }
 
-    /** Charges an admitted request to its firm, if that has a share left. */
+    /** Charges an admitted request to its firm, if the firm has a share left. */
     void charge(final long account) {
         current().tryTake(account, 1);
     }

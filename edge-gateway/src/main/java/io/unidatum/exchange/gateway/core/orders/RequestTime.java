@@ -15,7 +15,10 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient, lon
     /** The window of a request that names none. It leaves 5 s to a client whose clock is 10 s behind. */
     public static final long DEFAULT_WINDOW_MS = 15_000;
 
-    /** The longest window. It is 5 s shorter than the cluster's shortest memory, for the skew between gateways. */
+    /**
+     * The longest window. To allow for clock skew between gateways, it is 5 s less than the shortest time for which the
+     * cluster remembers a request.
+     */
     public static final long MAX_WINDOW_MS = 20_000;
 
     /** How far a client's clock may be ahead. A protocol must refuse orders with a later time. */

@@ -117,7 +117,9 @@ final class CoinMarketCapEndpoints {
                 .put("taker_fee", rates.get("taker_rate").textValue());
     }
 
-    /** Names the listed unit too, because a site would otherwise take its price for that of one coin. */
+    /**
+     * Adds the number of coins in a listed unit, because a site would otherwise show the unit's price as one coin's.
+     */
     private static String fullName(final JsonNode asset) {
         final String name = asset.get("name").textValue();
         final long scale = asset.get("scale").longValue();

@@ -6,8 +6,8 @@ import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
 import java.util.function.Predicate;
 
 /**
- * Recognises the requests that are accepted although their signature is stale. A captured one can be
- * replayed, so a mass cancel qualifies only if the cluster then spares newer orders. Thread safe.
+ * Recognises the requests that are accepted although their signature is stale. An attacker could replay such a request,
+ * so a mass cancel qualifies only if the cluster spares newer orders. Thread safe.
  */
 record LateCancels(Core core) {
     boolean ofOrders(final ApiRequest request) {

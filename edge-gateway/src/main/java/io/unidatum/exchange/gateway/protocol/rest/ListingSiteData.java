@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * What the routes for CoinGecko and CoinMarketCap have in common. Their formats cannot mark data as stale, so such data
- * is refused. Thread safe.
+ * The code that the routes for CoinGecko and CoinMarketCap share. Their formats cannot mark data as stale, so stale
+ * data is refused. Thread safe.
  */
 record ListingSiteData(Core core) {
     /** A market and its ticker in the exchange's own format. */

@@ -20,10 +20,10 @@ public final class InputAge {
     private long suspendedSinceNs;
     private long lastInputNs;
 
-    /** The sum of this connection's own delays. Like the next two, it only grows. */
+    /** The sum of this connection's own delays. Like {@code clearedNs} and {@code markedNs}, it only grows. */
     private long heldNs;
 
-    /** The part of the loop's and the connection's delays that no unread input can have suffered. */
+    /** The part of the loop's and the connection's delays that cannot have affected any unread input. */
     private long clearedNs;
 
     private long markedNs;
@@ -87,18 +87,18 @@ public final class InputAge {
         return isSuspended;
     }
 
-    /** Whether there have been delays that neither are cleared nor will be by a mark that is under way. */
+    /** Whether a new mark is needed, because too much delay is neither cleared nor covered by a mark already sent. */
     synchronized boolean needsMark() {
         return delaysNs(loop.now()) - Math.max(clearedNs, markedNs) > PROBE_NS;
     }
 
-    /** Returns a value to send to the client. What the client sends behind its echo has suffered no earlier delay. */
+    /** Returns a value for the client to echo. Input that follows the echo cannot be affected by the delays so far. */
     synchronized long mark() {
         markedNs = delaysNs(loop.now());
         return markedNs;
     }
 
-    /** Must be called in the order of the connection's input. Values that no mark has reached are ignored. */
+    /** Must be called in the order of the connection's input. A value above the latest mark is ignored. */
     synchronized void onEcho(final long mark) {
         if (mark <= markedNs) {
             clearedNs = Math.max(clearedNs, mark);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param status null if the parameter was not sent, which selects every market.
  */
 record StatusFilter(String status) {
-    /** The spot API documents the first three as values of the parameter, but markets can have the others too. */
+    /** The Binance-compatible API documents only the first three as parameter values. Markets can have all five. */
     private static final List<String> STATUSES = List.of("TRADING", "HALT", "BREAK", "CANCEL_ONLY", "PRE_TRADING");
 
     /** Consumes the parameter. */

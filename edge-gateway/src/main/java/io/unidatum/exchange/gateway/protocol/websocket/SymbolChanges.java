@@ -32,7 +32,7 @@ final class SymbolChanges {
         final ObjectNode json = Json.object().put("type", "symbols");
         final ArrayNode symbols = json.putArray("symbols");
         withDelisted.stream().filter(market -> !market.isDelisted()).forEach(market -> symbols.add(market.symbol()));
-        // To a gateway that has just started every market is new, and all of its clients may be waiting.
+        // After a start, every market looks new to the gateway. Do not send the whole list to all its waiting clients.
         json.set("changed", before.isEmpty() ? Json.array() : Json.array(changed, Instrument::toJson));
         return Json.text(json);
     }

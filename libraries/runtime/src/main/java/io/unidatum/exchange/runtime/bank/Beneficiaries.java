@@ -10,7 +10,7 @@ public final class Beneficiaries {
 
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
-    /** Copying from a page adds the marks of direction. Joiners are left, because Persian names need them. */
+    /** Text copied from a web page may contain direction marks. Joiners are kept, because Persian names need them. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\u200c\\u200d]]");
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}\\ufffd]");

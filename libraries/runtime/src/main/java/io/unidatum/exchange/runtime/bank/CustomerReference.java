@@ -20,7 +20,7 @@ public final class CustomerReference {
     private static final int HEAD_DIGITS = 4;
     private static final int MAX_ACCOUNT_DIGITS = 19;
 
-    /** People group a reference, and banks break lines anywhere. */
+    /** People write a reference in groups of digits, and banks break lines anywhere. */
     private static final String GAP = "[\\s\\p{Cf}\\p{Pd}./:]{0,4}";
 
     private static final Pattern START = Pattern.compile("(?i)R" + GAP + "F(?=(?:" + GAP + "[0-9]){5})");
@@ -56,7 +56,10 @@ public final class CustomerReference {
         return START.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC)).find();
     }
 
-    /** Reads as many digits as their head announces. Returns null if there are fewer, or if they run on. */
+    /**
+     * Reads the check digits, the length and the account number. Returns null if the number of digits does not match
+     * the length.
+     */
     private static String digitsAt(final String text, final int from) {
         final StringBuilder digits = new StringBuilder();
         final Matcher digit = DIGIT.matcher(text);

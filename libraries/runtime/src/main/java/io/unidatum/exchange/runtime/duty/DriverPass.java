@@ -92,7 +92,10 @@ final class DriverPass {
         return work;
     }
 
-    /** Only sends. Returns false if there is more than a few small packets, which are left to the next pass. */
+    /**
+     * Sends without receiving. Returns false if there are more than a few small packets, and leaves the rest to the
+     * next pass.
+     */
     boolean sendAll() {
         for (int round = 0; driver != null && round < MAX_SENDING_ROUNDS; round++) {
             // A status message counts as work here, because it may have opened a window.

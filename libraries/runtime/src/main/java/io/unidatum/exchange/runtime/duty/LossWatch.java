@@ -5,7 +5,10 @@ import io.aeron.driver.CongestionControl;
 import io.aeron.driver.CongestionControlSupplier;
 import java.net.InetSocketAddress;
 
-/** Reports the lost packets of one stream. Aeron tells only its congestion control, and counts no work for them. */
+/**
+ * Reports the lost packets of one stream. Aeron reports a loss only to its congestion control, and does not count it as
+ * work.
+ */
 record LossWatch(CongestionControl control, Runnable onLoss) implements CongestionControl {
     /** Returns a supplier of Aeron's default congestion controls, each with a watch. */
     static CongestionControlSupplier supplier(final Runnable onLoss) {

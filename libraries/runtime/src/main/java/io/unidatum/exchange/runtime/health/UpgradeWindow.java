@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * Decides which builds may run beside this one. A node's build is recognised by the newest encoding version that it
- * knows, which every release reports, whereas two releases share a version number. The encoding version that is in use
- * does not matter, because data of any release opens at its own. Stateless.
+ * knows, which every release reports. The version number would not do, because two releases share one. The encoding
+ * version in use does not matter, because the data of any release opens at its own encoding version. Stateless.
  */
 public final class UpgradeWindow {
     /** The newest encoding version of 0.4.0, the oldest release from which a rolling upgrade starts. */
@@ -17,7 +17,7 @@ public final class UpgradeWindow {
 
     private UpgradeWindow() {}
 
-    /** Whether a node says that it is too old. One that has not responded, or is a standby, says nothing. */
+    /** Whether a node reports a build that is too old. False for a standby, and for a node that has not responded. */
     public static boolean excludes(final NodeHealth node) {
         final Integer known = node.knownEncodingVersion();
         return known != null && known < MIN_KNOWN_VERSION;

@@ -14,7 +14,7 @@ final class ModelFunds {
     private static final long FEES = 1;
     private static final long HOUSE = 2;
 
-    /** What a BalanceChanged event says about its cause. */
+    /** The fields of a BalanceChanged event that describe its cause. */
     record Note(PrincipalKey id, String reason, String reference, String label) {
         static final Note NONE = new Note(PrincipalKey.NONE, "", "", "");
     }

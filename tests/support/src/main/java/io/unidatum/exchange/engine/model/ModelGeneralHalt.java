@@ -6,7 +6,9 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Models the commands for all markets from encoding version 12 on, and what a general halt does to the others. */
+/**
+ * Models the commands for all markets from encoding version 12 on, and the effect of a general halt on other commands.
+ */
 final class ModelGeneralHalt {
     private final ModelExchange exchange;
     private final ModelState state;

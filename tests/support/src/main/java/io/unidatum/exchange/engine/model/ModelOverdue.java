@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Models the removal of orders whose deadline has passed, when something meets them before their slice does. */
+/** Models the removal of overdue orders that an order or a command reaches before their scheduled removal. */
 final class ModelOverdue {
     int searchLimit = 200;
 

@@ -26,7 +26,7 @@ final class ModelSideCapacity {
         takingRoom().forEach(order -> before.put(order, order.leaves));
     }
 
-    /** Checks a command after which an order's side would hold what it holds now, and more. */
+    /** Checks a command that would add the quantity {@code more} to the present total of an order's side. */
     void check(final ModelOrder order, final BigInteger more, final boolean isCheap) {
         final BigInteger earlier = before.keySet().stream()
                 .filter(other -> isOnSideOf(other, order))

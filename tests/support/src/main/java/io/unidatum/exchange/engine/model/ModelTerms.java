@@ -105,7 +105,10 @@ final class ModelTerms {
         return state.encodingVersion < 13 ? order.peak : rounded(order, order.peak, tick, false);
     }
 
-    /** Rounds a price to one that is on both ticks. It stays as it is if no valid price lies in that direction. */
+    /**
+     * Rounds a price to a multiple of both the old and the new tick. Returns it unchanged if no valid price lies in
+     * that direction.
+     */
     private static long rounded(final ModelOrder order, final long price, final long tick, final boolean isUp) {
         final BigInteger common = commonTick(order, tick);
         final BigInteger start = isUp ? Exact.of(price).add(common).subtract(BigInteger.ONE) : Exact.of(price);
@@ -118,7 +121,7 @@ final class ModelTerms {
         return old.multiply(Exact.of(tick)).divide(old.gcd(Exact.of(tick)));
     }
 
-    /** Moves the price of a market order with a trigger towards it, to the nearest that is on both ticks. */
+    /** Moves a conditional market order's price towards its trigger, to the nearest multiple of both ticks. */
     private static long protection(final ModelOrder order, final long tick) {
         final boolean isBeyondStop = order.isBuy() ? order.price > order.stop : order.price < order.stop;
         if (!order.isMarketType()

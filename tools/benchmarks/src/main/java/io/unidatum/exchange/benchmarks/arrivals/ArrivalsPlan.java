@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the arrivals benchmark measures, from its settings.
+ * The settings of the arrivals benchmark.
  *
  * @param rates orders a second, in descending order.
  * @param durationNs the length of each load, and of the time at rest.
@@ -50,8 +50,9 @@ record ArrivalsPlan(List<Protocol> protocols, List<Integer> rates, long warmUpNs
     }
 
     /**
-     * Returns the loads, the lightest last. Leftover work of the JIT compilers and of PostgreSQL would distort its cost
-     * per order most, and it is then also closest to the time at rest that is subtracted from it.
+     * Returns the loads, the lightest last. Leftover work of the JIT compilers and of PostgreSQL would distort the
+     * lightest load's cost per order most. That load then also runs just before the measurement at rest, which is
+     * subtracted from it.
      */
     List<Step> steps() {
         return rates.stream()

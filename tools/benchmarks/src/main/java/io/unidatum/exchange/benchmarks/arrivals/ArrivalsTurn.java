@@ -69,7 +69,7 @@ final class ArrivalsTurn {
         return figures;
     }
 
-    /** Many orders in flight heat the code that runs once per order, and few the code that runs once per wake-up. */
+    /** Many orders in flight warm up the code that runs per order. Few warm up the code that runs per wake-up. */
     private void warmUp(final Protocol protocol) throws IOException, InterruptedException {
         for (final int inFlight : List.of(protocol.maxInFlight(), FEW_IN_FLIGHT)) {
             try (Traders traders = protocol.connect(exchange, inFlight)) {

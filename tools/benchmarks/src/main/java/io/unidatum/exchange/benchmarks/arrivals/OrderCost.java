@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the orders of one load have cost the exchange. The gross cost is all that it used meanwhile, and the net cost
- * leaves out what it uses in the same time at rest. That can be negative for a process that orders hardly concern.
+ * The exchange's cost for the orders of one load. The gross cost is its whole usage during the load. The net cost
+ * excludes its usage over the same time at rest. The net cost can be negative for a process that does little for
+ * orders.
  */
 record OrderCost(long orders, UsageInterval loaded, UsageInterval atRest) {
     private static final int LISTED_THREADS = 16;

@@ -18,7 +18,7 @@ enum Protocol {
         this.maxInFlight = maxInFlight;
     }
 
-    /** Returns how many orders may be in flight. They are too few for the gateway to refuse one. */
+    /** Returns how many orders may be in flight. The limit is so low that the gateway refuses none. */
     int maxInFlight() {
         return maxInFlight;
     }

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Stops Linux from prolonging the calling thread's sleeps, by 50 µs by default, which would count as the exchange's
- * latency. Start no process meanwhile, because it would inherit this.
+ * Stops Linux from prolonging the calling thread's sleeps. The default of 50 µs would count as the exchange's latency.
+ * Start no process meanwhile, because it would inherit the setting.
  */
 final class TimerSlack {
     private final Path file;

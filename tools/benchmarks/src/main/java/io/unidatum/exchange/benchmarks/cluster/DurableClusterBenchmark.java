@@ -65,7 +65,7 @@ public final class DurableClusterBenchmark {
         return isValid;
     }
 
-    /** The earlier build goes first, and its saturated load decides what both are offered in the part {@code half}. */
+    /** The earlier build goes first. Its saturated rate sets the load that both builds get in the part {@code half}. */
     private Turns start(final Contender contender) throws IOException {
         final Double saturated = contender.otherFigures().get(MeasuredClusterProgram.SATURATED);
         final Settings offered = saturated == null

@@ -40,7 +40,7 @@ public final class CostProgram {
         Figures.print("cost.signature_us", signatureNanos() / MICROSECOND, "us");
     }
 
-    /** What a node spends on each signed command besides its handler, whether it is accepted or not. */
+    /** The time that a node spends verifying a command's signature, whether or not it accepts the command. */
     private static double signatureNanos() {
         final Ed25519Key key = Ed25519Key.generate();
         final byte[] message = new byte[CommandRules.MAX_FIXED_LENGTH];

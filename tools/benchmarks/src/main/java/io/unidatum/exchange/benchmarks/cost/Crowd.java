@@ -16,8 +16,8 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 
 /**
- * The shared state among which the cases run. Every kind of it grows with the number of accounts, and reaches its fixed
- * limit, if it has one, with {@link #FULL}.
+ * The shared state in which the cases run. Each kind of state grows with the number of accounts. A kind that has a
+ * fixed limit reaches it at {@link #FULL}.
  *
  * @param accounts the number of other customers, each with an API key and ten orders.
  */

@@ -111,7 +111,7 @@ final class RiskCases {
                 x -> {});
     }
 
-    /** A mass cancel from before all of its account's orders, which it therefore spares. */
+    /** A mass cancel that is older than all of its account's orders, and therefore spares them. */
     private static CostCase lateMassCancel(final int encoding) {
         final RejectReason expected = encoding < EncodingVersions.DEADLINES ? RejectReason.EXPIRED_COMMAND : NONE;
         return CostCase.of("late_mass_cancel_beside_own_orders", expected, MAKER, x -> c -> {

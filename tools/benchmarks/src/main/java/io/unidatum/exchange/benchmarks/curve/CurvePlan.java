@@ -45,7 +45,9 @@ record CurvePlan(
         return lengthFactor(percent) * durationNs;
     }
 
-    /** Overload of REST is timed after its onset, because the gateway first queues it like a burst. */
+    /**
+     * Overload of REST is timed only after a longer lead-in, because the gateway first queues the excess like a burst.
+     */
     private long leadInNs(final Protocol protocol, final int percent) {
         return percent > 100 && protocol == Protocol.REST ? lengthFactor(percent) * onsetNs : durationNs / 8;
     }

@@ -25,7 +25,7 @@ public final class LedgerBenchmark {
     /** The generated journal is in direct memory. */
     private static final List<String> OPTIONS = List.of("-XX:MaxDirectMemorySize=8g");
 
-    /** The share of the paced rate that a build must reach, with the time to commit each turn's last batch. */
+    /** The share of the paced rate that a build must reach. It allows for the time to commit each turn's last batch. */
     private static final double SUSTAINED_SHARE = 0.75;
 
     private static final int VALID_MS = 100;

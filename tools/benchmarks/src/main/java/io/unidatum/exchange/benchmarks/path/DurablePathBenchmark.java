@@ -18,7 +18,9 @@ import java.util.List;
 public final class DurablePathBenchmark {
     private static final String PREFIX = "path.durable.";
 
-    /** Concurrent clients' orders meet in a different sequence each time, so only their share of trades recurs. */
+    /**
+     * The orders of concurrent clients interleave differently each time, so only the trades per order are comparable.
+     */
     private static final double TRADES_TOLERANCE = 0.05;
 
     private final Settings settings = Settings.ofEnvironment();

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.zip.ZipFile;
 
 /**
- * Knows which programs the benchmarks of a build have. Version 0.4.0 has the measured ones, and gets its generator from
- * an adapter. Older builds have neither.
+ * Finds the benchmark programs of a build. Version 0.4.0 has the measured programs, but no generator, so an adapter
+ * stands in for that. Older builds have neither.
  */
 public final class BuildBenchmarks {
     /** The generator's setting for the name of the benchmark. */
@@ -28,7 +28,7 @@ public final class BuildBenchmarks {
     private static final String GENERATOR_OPTIONS = "-Xms512m -Xmx4g -XX:+UseParallelGC -XX:+UseTransparentHugePages";
     private static final String ADAPTER = "GeneratorAdapter";
 
-    /** The last of the measured programs to be added. */
+    /** The measured program that was added last. A build that has it has all the others too. */
     private static final String MEASURED = PACKAGE + "settlement.MeasuredSettlementProgram";
 
     private BuildBenchmarks() {}

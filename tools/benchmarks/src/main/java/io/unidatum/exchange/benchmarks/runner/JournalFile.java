@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /**
- * Records what a build's state machine made of a flow: the journal's frames, each after its length as a big-endian int.
- * Every build reads the frames of earlier ones, so the runner can compare such files. Not thread safe.
+ * Records the journal that a build's state machine writes for a flow. Each frame follows its length, a big-endian int.
+ * Every build reads the frames of earlier builds, so the runner can compare such files. Not thread safe.
  */
 public final class JournalFile implements JournalSink, AutoCloseable {
     static final String SUFFIX = ".journal";

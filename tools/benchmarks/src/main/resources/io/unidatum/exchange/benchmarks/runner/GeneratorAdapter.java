@@ -15,7 +15,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * What GeneratorProgram is to later builds, for version 0.4.0: it calls that version's generators, and records their
+ * Stands in for GeneratorProgram, which version 0.4.0 lacks. It calls that version's generators, and records their
  * journals. BuildBenchmarks compiles it against that version's jars. No measured JVM loads it.
  */
 public final class GeneratorAdapter {

@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Has a REST request executed once, however long an outage lasts. An attempt in doubt is repeated only while the
- * exchange remembers its idempotency key. After that, the request is looked up, and sent again only if it is missing.
- * Not thread safe.
+ * Ensures that a REST request is executed once, however long an outage lasts. An attempt with an unknown outcome is
+ * repeated only while the exchange remembers its idempotency key. After that, the request is looked up, and sent again
+ * only if it is missing. Not thread safe.
  */
 final class RetriedRequest {
     private static final long RETRY_WINDOW_NS = TimeUnit.SECONDS.toNanos(14);
 
-    /** An attempt is valid for 10 s. The rest allows for the time until a read shows it. */
+    /** An attempt is valid for 10 s. The other 5 s allow for its result to appear in reads. */
     private static final long SETTLED_NS = TimeUnit.SECONDS.toNanos(15);
 
     private static final int FIRST_SERVER_ERROR = 500;

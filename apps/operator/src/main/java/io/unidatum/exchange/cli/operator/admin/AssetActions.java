@@ -115,7 +115,8 @@ final class AssetActions {
                 reportUnchanged("Asset " + asset.name() + " has this description: " + after.describe(asset.name()));
                 return;
             }
-            // The search for balances is slow on a large exchange, and the cluster knows the answer without it.
+            // Only a dry run searches for balances, which is slow on a large exchange. In a real run, the cluster
+            // checks this.
             if (client.isDryRun() && after.scale() != before.scale() && isInUse(client, view, asset.assetId())) {
                 throw Rejects.error(RejectReason.ASSET_IN_USE);
             }

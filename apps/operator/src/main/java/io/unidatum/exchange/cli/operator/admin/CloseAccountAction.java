@@ -50,7 +50,7 @@ final class CloseAccountAction extends PeopleActions.PeopleAction implements Use
                 client,
                 commands -> commands.account(account).closeAccount().reason(reason(reason)),
                 "Account " + account + " is closed" + givenUp);
-        // The funds could change until the account was closed.
+        // Read the funds again, because they may have changed before the account was closed.
         final FirmFunds left = funds(requests, account);
         left.requireEmpty(agreed);
         for (final FirmFunds.Balance balance : left.balances()) {

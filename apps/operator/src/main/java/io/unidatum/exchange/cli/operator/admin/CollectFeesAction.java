@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Moves fees to an ordinary account. Nothing needs to stay behind: a rebate is paid from the taker's fee of the same
- * trade, and a booked network fee from the fee of the same withdrawal.
+ * Moves fees to an ordinary account. No reserve needs to stay in the fee accounts. A rebate is paid from the taker's
+ * fee of the same trade, and a booked network fee from the fee of the same withdrawal.
  */
 @Command(
         name = "collect-fees",
@@ -86,7 +86,8 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
                 applyAndReport(client, request, "Moved " + what + where);
             });
         } catch (final UserError ex) {
-            // A named amount stays an error, because the earlier collection may have moved another.
+            // With an explicit amount, a repeated id is an error: the earlier collection may have moved a different
+            // amount.
             if (!isAll() || !Rejects.isCauseOf(RejectReason.DUPLICATE_DEPOSIT, ex)) {
                 throw explained(ex, target, reference);
             }

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 
 /**
- * Words the values that an action has understood, each with its unit.
+ * Formats the values that an action has parsed, each with its unit.
  *
  * <p>Scripts match the beginning of an action's first line and the sequence at its end, so values go between the two.
  */

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * A withdrawal that the cluster has ended, and that therefore only the ledger knows.
+ * A withdrawal that has completed or failed. The cluster forgets such withdrawals, so it is read from the ledger.
  *
  * @param transactionId in hex; null if it has failed.
  * @param reference the readable reference of its payment, or null.

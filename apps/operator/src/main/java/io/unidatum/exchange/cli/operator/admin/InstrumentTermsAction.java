@@ -75,7 +75,7 @@ final class InstrumentTermsAction extends AdminAction {
                 .filledQuantity();
     }
 
-    /** Leaves out the unchanged terms, so that it cannot undo what another operator changes at the same time. */
+    /** Sends 0 for each unchanged term, so that the request cannot undo another operator's concurrent change. */
     private AdminRequest request(
             final InstrumentView market, final MarketTerms before, final MarketTerms after, final BooleanType preview) {
         return commands -> commands.setInstrumentTerms()

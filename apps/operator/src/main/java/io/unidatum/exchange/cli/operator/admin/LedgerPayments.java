@@ -82,8 +82,8 @@ record LedgerPayments(Connection connection) {
     record Referenced(long account, long amount, String reference) {}
 
     /**
-     * Waits until the ledger has an event, and returns a sequence that every later query covers. If the ledger stays
-     * behind, the action is rejected.
+     * Waits until the ledger has stored the event with a sequence, and returns the sequence that the ledger has
+     * reached. Rejects the action if the ledger does not catch up in time.
      */
     long await(final long sequence) throws SQLException {
         final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
@@ -117,7 +117,9 @@ record LedgerPayments(Connection connection) {
         return found;
     }
 
-    /** Returns the deposits that have exactly one of the references, under any id but the explained ones. */
+    /**
+     * Returns the deposits whose reference equals one of the given ones, except those with an id in {@code explained}.
+     */
     Set<Referenced> referenced(final Set<String> references, final int assetId, final Set<String> explained)
             throws SQLException {
         final Set<Referenced> found = new HashSet<>();
@@ -166,7 +168,7 @@ record LedgerPayments(Connection connection) {
         return found;
     }
 
-    /** Whether an import has recorded such a payment, which the ledger does not have yet. */
+    /** Whether an import has recorded a payment with this account and amount that the ledger has not credited yet. */
     boolean isBeingImported(final long account, final long amount) throws SQLException {
         return Sql.is(connection, IN_FLIGHT, account, amount);
     }

@@ -128,7 +128,8 @@ final class ListingActions {
                         "Delist " + name + ", and cancel "
                                 + Plural.of(InstrumentTermsAction.countOrders(client, market), "open order"));
             }
-            // A repetition is sent too, and waits like the first, whose slices may still be running.
+            // Send and wait even if the market is already delisted, because the cancelling of its orders may not be
+            // over.
             final CommandResult result = apply(client, commands -> commands.setListing()
                     .instrumentId(market.instrumentId())
                     .listing(ListingState.DELISTED)

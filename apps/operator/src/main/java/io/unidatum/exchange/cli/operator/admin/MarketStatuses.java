@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /**
- * The statuses of all instruments, with what a halt of all of them has remembered. Only a node's reference data has
- * that, so it is not part of a view.
+ * The statuses of all instruments, and the statuses that they get back when a halt of all instruments ends. Only a
+ * node's reference data has the latter, so they are not part of a view.
  */
 final class MarketStatuses implements JournalHandler, SnapshotMessageHandler {
     private static final int MAX_NAMED = 20;
@@ -48,7 +48,10 @@ final class MarketStatuses implements JournalHandler, SnapshotMessageHandler {
         return !remembered.isEmpty();
     }
 
-    /** Names the instruments that will not be open after a halt of all, which may have begun already. */
+    /**
+     * Names the instruments that will not be open when a halt of all instruments ends. That halt may have begun
+     * already.
+     */
     String closedAfterHalt() {
         return exceptions(
                 InstrumentStatus.OPEN, market -> remembered.getOrDefault(market.instrumentId(), market.status()));

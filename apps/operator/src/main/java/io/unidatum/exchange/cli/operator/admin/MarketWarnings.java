@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 
 /** Warns of terms and rules that the cluster accepts, but that do not suit an instrument's price. */
 final class MarketWarnings {
-    /** Stands in for an unknown price: ticks are commonly about a ten-thousandth of it. */
+    /** An unknown price is assumed to be this many ticks, because a tick is commonly about 1/10,000 of the price. */
     private static final BigDecimal ASSUMED_TICKS = BigDecimal.valueOf(10_000);
 
-    /** The total of an asset that the exchange's integers can count. */
+    /** The largest total of an asset that fits in the exchange's 64-bit amounts. */
     private static final BigDecimal MAX_UNITS = Decimal8.toBigDecimal(Long.MAX_VALUE);
 
-    /** The value in the main quote asset that an asset's range should cover. */
+    /** The largest possible total of an asset should be worth at least this much in the main quote asset. */
     private static final BigDecimal AMPLE_VALUE = BigDecimal.valueOf(100_000_000);
 
     private static final BigDecimal MIN_TICKS = BigDecimal.valueOf(100);

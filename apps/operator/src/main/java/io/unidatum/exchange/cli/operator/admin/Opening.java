@@ -32,7 +32,7 @@ record Opening(ListingState listing, long time, long auctionNs) {
                 : equals(of(market));
     }
 
-    /** Applies the cluster's rule for an opening time, so that a dry run refuses what the cluster would. */
+    /** Applies the cluster's rule for an opening time, so that a dry run refuses the same times as the cluster. */
     void check(final long clusterTimeNs) {
         if (time != 0 && (time <= clusterTimeNs || time - clusterTimeNs > ProtocolLimits.MAX_ANNOUNCEMENT_NS)) {
             throw Rejects.error(RejectReason.INVALID_OPEN_TIME, Echo.time(time) + " does not");
@@ -60,7 +60,7 @@ record Opening(ListingState listing, long time, long auctionNs) {
                 : List.of();
     }
 
-    /** Returns a predicate for an instrument's symbol, such as {@code opens now}. */
+    /** Returns the words that follow an instrument's symbol in a message, such as {@code opens now}. */
     String describe() {
         final String auction = auctionNs == 0 ? "" : ", with an auction of " + Durations.format(auctionNs);
         if (listing == ListingState.LISTED) {
@@ -69,7 +69,7 @@ record Opening(ListingState listing, long time, long auctionNs) {
         return "is announced and opens " + (time == 0 ? "when an operator says so" : "at " + Echo.time(time)) + auction;
     }
 
-    /** Returns a predicate that tells whether an instrument trades, such as {@code is delisted}. */
+    /** Returns the words that say whether an instrument trades, such as {@code is delisted}. */
     static String describe(final InstrumentView market) {
         if (market.listing() == ListingState.ANNOUNCED) {
             return of(market).describe();

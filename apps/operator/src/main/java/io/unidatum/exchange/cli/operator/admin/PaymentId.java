@@ -59,7 +59,9 @@ record PaymentId(String typed) {
         return ids;
     }
 
-    /** Returns the text for statements. An id may be any text, so what does not fit the journal is cut or replaced. */
+    /**
+     * Returns the text for statements. It is shortened, and characters are replaced, as the journal's field requires.
+     */
     String readable() {
         if (transaction() != null) {
             return compact().toLowerCase(Locale.ROOT);
@@ -79,7 +81,7 @@ record PaymentId(String typed) {
         return text.toString();
     }
 
-    /** Says what the text was taken for, such as {@code reference "wire-1"}. */
+    /** Says whether the text was read as a transaction or as a reference, such as {@code reference "wire-1"}. */
     String describe() {
         return transaction() == null ? "reference \"" + readable() + "\"" : "transaction " + readable();
     }

@@ -14,8 +14,8 @@ import quickfix.field.SendingTime;
 
 /**
  * Derives the times of a session's requests from their headers. PossResend marks a new attempt, which has its own time.
- * PossDupFlag marks a copy of the first attempt, which keeps that one's. Confined to the connection's event loop, and
- * to be called in the order of the messages.
+ * PossDupFlag marks a copy, which keeps the time of the first attempt. Confined to the connection's event loop. Call it
+ * in the order of the messages.
  */
 final class RequestTimes {
     /** A client needs time to notice a lost connection and log on again, so a copy may start its window this late. */

@@ -6,17 +6,17 @@ import quickfix.Message;
 import quickfix.field.SendingTime;
 
 /**
- * Converts a client's times to this gateway's clock. A session tolerates a clock that is wrong by much more than an
- * order's window, so the error must be told from a delay. A message's lag is the sum of both, and the smallest recent
- * lag is taken as the error, as in NTP's clock filter. Not thread safe.
+ * Converts a client's times to this gateway's clock. A session tolerates a clock error that is much larger than an
+ * order's window, so the clock error must be distinguished from a delay. A message's lag is the sum of both. The
+ * smallest recent lag is taken as the clock error, as in NTP's clock filter. Not thread safe.
  */
 final class ClientClock {
     /** A message whose SendingTime is further from this gateway's clock ends the session. */
     static final long MAX_LAG_MS = TimeUnit.MINUTES.toMillis(2);
 
     /**
-     * A lag is remembered for one to two periods of the client's time, so that the estimate follows a drifting clock.
-     * A period outlasts the longest backlog that a session survives, which therefore never passes for a wrong clock.
+     * A lag is remembered for one to two periods of the client's time, so that the estimate follows a drifting clock. A
+     * period is longer than any backlog that a session survives, so a backlog is never mistaken for a wrong clock.
      */
     private static final long PERIOD_MS = MAX_LAG_MS + TimeUnit.SECONDS.toMillis(30);
 

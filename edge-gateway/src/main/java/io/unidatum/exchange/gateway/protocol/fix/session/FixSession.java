@@ -22,8 +22,9 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgType;
 
 /**
- * A stored session while one connection owns it. It drives QuickFIX/J's session, the engine, and is the client that the
- * port's service sees. Confined to the port's event loop, except for the thread-safe methods of {@link FixClient}.
+ * A stored session while one connection owns it. It drives QuickFIX/J's session, which is called the engine here. To
+ * the port's service, it represents the client. Confined to the port's event loop, except for the thread-safe methods
+ * of {@link FixClient}.
  */
 final class FixSession implements FixClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(FixSession.class);
@@ -321,7 +322,8 @@ final class FixSession implements FixClient {
     @Override
     public void execute(final Runnable task) {
         port.execute(() -> {
-            // A response would otherwise be dropped, yet its request would count as settled.
+            // Skip the task if the session has closed. Its response would be dropped, yet the request would count as
+            // settled.
             if (isOpen()) {
                 task.run();
                 outbox().release();

@@ -5,9 +5,9 @@ import java.util.Optional;
 import quickfix.Message;
 
 /**
- * Remembers up to which event position a client is known to have read its reports. FIX has no acknowledgements: a
- * client notices a loss by its sequence numbers, so a reset of those hides it. Only an exchange of Logouts proves that
- * the client has read what came before. Confined to the connection's event loop.
+ * Remembers up to which event position a client is known to have read its reports. FIX has no acknowledgements. A
+ * client notices lost messages by their sequence numbers, so resetting the numbers hides a loss. Only an exchange of
+ * Logouts proves that the client has read all earlier messages. Confined to the connection's event loop.
  */
 final class Receipts {
     private static final String NOTE = "received";
@@ -21,7 +21,7 @@ final class Receipts {
         this.outbox = outbox;
     }
 
-    /** Called for a new session, which is owed nothing from before its first position. */
+    /** Called for a new session, which needs no reports from before its first position. */
     void onCreated() {
         confirm(store.position());
     }

@@ -60,7 +60,7 @@ final class SessionInput {
         drain(session.key().purpose() == FixPurpose.ORDERS);
     }
 
-    /** Goes on if the wait at the gate is over. */
+    /** Continues with the waiting messages if the wait at the gate is over. */
     void pollGate() {
         if (!gate.poll(inbox.mayHaveCancel())) {
             return;
@@ -166,7 +166,10 @@ final class SessionInput {
         drain();
     }
 
-    /** Processes a message beyond the rate limit only so far that the cancels behind it are in sequence. */
+    /**
+     * Refuses a message that exceeds the rate limit. In an order session, its sequence number still counts, so that the
+     * cancels behind it are in sequence.
+     */
     private void refuse(final Message message, final String type) {
         if (session.key().purpose() == FixPurpose.ORDERS && !MsgType.RESEND_REQUEST.equals(type)) {
             excess = message;

@@ -10,21 +10,23 @@ import javax.sql.DataSource;
 
 /**
  * Decides which Logon owns a stored session, among all gateways. Each takeover raises the session's term, which fences
- * off the previous owner's writes. It is a single statement that repeats the checks, so a gateway holds no lock while
- * it is paused, and cannot act on what it read before. Methods block. Thread safe.
+ * off the previous owner's writes. A takeover is a single SQL statement that repeats the checks. A paused gateway
+ * therefore holds no lock, and cannot act on stale reads. Methods block. Thread safe.
  */
 final class SessionOwnership {
     private static final int MAX_ATTEMPTS = 3;
 
     /**
-     * A commit that waits for an absent standby occupies its backend even after the client has given up. The lock makes
-     * later logons queue behind it, where they do end with their connections, so they cannot exhaust the server's.
+     * A commit that waits for an absent standby occupies its PostgreSQL backend even after the client has given up.
+     * This lock makes later logons queue behind that commit. A wait for the lock does end when its connection closes,
+     * so the logons cannot use up the server's connections.
      */
     private static final String IN_TURN = "(SELECT pg_advisory_xact_lock(hashtext('fix logon'), 0)) IS NOT NULL";
 
     /**
-     * Some clients send whole seconds, so the same time can be that of a new Logon, but not for long. A stored time
-     * that is far ahead of both the database and this Logon dates from wrong clocks, and must not lock the session.
+     * Some clients send whole seconds, so a new Logon may have the same time as the stored one. That is accepted only
+     * briefly. A stored time that is far ahead of both the database and this Logon comes from wrong clocks, and must
+     * not lock the session.
      */
     private static final String IS_LATEST = """
             (logon_sent_at IS NULL OR logon_sent_at < ?
@@ -75,7 +77,10 @@ final class SessionOwnership {
     enum Origin {
         RESUMED,
         CREATED,
-        /** Created in place of the firm's least used session. An earlier one of its name may have gone that way too. */
+        /**
+         * Created in place of the firm's least used session. An earlier session of the same name may have been deleted
+         * in the same way.
+         */
         CREATED_AT_LIMIT
     }
 
@@ -103,7 +108,7 @@ final class SessionOwnership {
 
     /** Takes a session over or creates it. A refused claim has changed nothing. */
     Owned acquire(final Claim claim, final FirstPosition firstPosition) throws SQLException, FixLogonCheck.Refused {
-        // If a statement changes no row, another connection has come between it and the check.
+        // If a statement changes no row, another connection has changed the session since the check.
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             final Stored stored = find(claim.logon());
             final Owned owned = stored == null ? create(claim, firstPosition.get()) : takeOver(claim, stored);
