@@ -30,18 +30,18 @@ final class Overlaps {
     /** Two formats may differ by this many days, if one has the booking date and the other the value date. */
     private static final int FORMAT_DAYS = 14;
 
-    /** A file without dates is compared with the payments of this many days. */
+    /** A file without dates is compared with the payments that were credited within this many days. */
     private static final int UNDATED_DAYS = 90;
 
-    private static final int FIRST_YEAR = 1990;
-    private static final int LAST_YEAR = 2200;
+    private static final LocalDate FIRST_DAY = LocalDate.of(1990, 1, 1);
+    private static final LocalDate LAST_DAY = LocalDate.of(2200, 1, 1);
     private static final int MAX_LISTED = 5;
 
     private static final String NEARBY = """
             SELECT encode(deposit_id, 'hex'), i.account_id, i.amount, i.paid_on, d.credited_at::date, d.reference,
               coalesce(i.layout = ?, false), coalesce(i.reading, '') = ?
             FROM desk.imported_payments i JOIN deposits d USING (deposit_id)
-            WHERE i.account_id = ANY (?) AND d.asset_id = ?
+            WHERE i.account_id = ANY (?) AND d.asset_id = ? AND d.credited_at >= ?::date
               AND (i.paid_on BETWEEN ?::date AND ?::date OR i.paid_on IS NULL AND d.credited_at >= ?::date)
             ORDER BY d.sequence""";
     private static final String MISSING = """
@@ -93,11 +93,12 @@ final class Overlaps {
         // Banks give a pending row a date such as 0001-01-01 or 9999-12-31.
         final List<LocalDate> dates = rows.stream()
                 .map(PaymentRow::date)
-                .filter(date -> date != null && date.getYear() >= FIRST_YEAR && date.getYear() <= LAST_YEAR)
+                .filter(date -> date != null && date.isAfter(FIRST_DAY) && date.isBefore(LAST_DAY))
                 .toList();
-        last = dates.isEmpty() ? LocalDate.now(ZoneOffset.UTC) : Collections.max(dates);
-        first = dates.isEmpty() ? last.minusDays(UNDATED_DAYS) : Collections.min(dates);
-        final Map<Long, List<Imported>> nearby = nearby(news);
+        last = dates.isEmpty() ? LAST_DAY : Collections.max(dates);
+        first = dates.isEmpty() ? FIRST_DAY : Collections.min(dates);
+        final LocalDate since = dates.isEmpty() ? LocalDate.now(ZoneOffset.UTC).minusDays(UNDATED_DAYS) : FIRST_DAY;
+        final Map<Long, List<Imported>> nearby = nearby(news, since);
         final Function<PaymentRow, Stream<Imported>> candidates =
                 row -> nearby.getOrDefault(row.account(), List.of()).stream()
                         .filter(other -> !findings.holds(row) && !explained.contains(other.id()));
@@ -171,7 +172,8 @@ final class Overlaps {
                 + (other.hasSameReading() && other.hasSameLayout() ? ", with another date" : ", from another format");
     }
 
-    private Map<Long, List<Imported>> nearby(final List<PaymentRow> news) throws SQLException {
+    private Map<Long, List<Imported>> nearby(final List<PaymentRow> news, final LocalDate creditedSince)
+            throws SQLException {
         return Sql.list(
                         connection,
                         NEARBY,
@@ -188,6 +190,7 @@ final class Overlaps {
                         origin.reading(),
                         news.stream().map(PaymentRow::account).distinct().toArray(Long[]::new),
                         asset.assetId(),
+                        creditedSince.toString(),
                         first.minusDays(FORMAT_DAYS).toString(),
                         last.plusDays(FORMAT_DAYS).toString(),
                         first.minusDays(1).toString())
