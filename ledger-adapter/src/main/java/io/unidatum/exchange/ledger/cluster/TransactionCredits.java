@@ -40,7 +40,7 @@ public final class TransactionCredits {
               AND n.asset = (SELECT name FROM assets WHERE asset_id = ?)
               AND (l.deposit_id IS NOT NULL OR n.state NOT IN ('gone', 'unclaimed'))""";
 
-    /** Who credits a payment. DeCoin deposits use the same ids as operator deposits, and count as such. */
+    /** The origin of a credit. DeCoin deposits count as operator deposits, because both use the same ids. */
     public enum Source {
         OPERATOR,
         CUSTODIAN,

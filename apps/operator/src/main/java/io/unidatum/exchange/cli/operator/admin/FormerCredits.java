@@ -151,11 +151,10 @@ final class FormerCredits {
                 });
     }
 
-    /** No payment is credited before it arrives. One day allows for the bank's time zone. */
     private boolean fitsUndated(final PaymentRow row, final LedgerPayments.Booked deposit) {
         return row.date() == null
                 ? deposit.label().equals(label)
-                : !row.date().isAfter(deposit.creditedOn().plusDays(1));
+                : ImportedPayment.hadArrived(row, deposit.creditedOn());
     }
 
     /** Counts the payments without dates by their labels, which their ids depend on. */

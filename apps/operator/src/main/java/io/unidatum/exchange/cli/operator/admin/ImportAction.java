@@ -106,7 +106,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
      * Supplies the file's content, so that no local file is read.
      *
      * @param total the most that may be credited, because no more has passed the operators' page's rules.
-     * @param listener is told of the progress instead of the command line.
+     * @param listener receives the progress, which is then not printed.
      */
     void upload(final byte[] content, final long total, final Consumer<ImportProgress> listener) {
         progress = listener;
@@ -176,29 +176,23 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         final ImportPlan plan = preview.plan();
         if (!preview.stops().isEmpty()) {
             out().println("Nothing can be credited yet, because the file may be misread");
-        } else if (plan.credits().isEmpty()) {
-            out().println(nothingToCredit(preview));
-        } else if (credit) {
+        } else if (credit && !plan.credits().isEmpty()) {
             movement = new Movement(preview.asset().name(), plan.total());
             beforeChange(client, "Credit " + preview.summary() + "\n" + preview.details());
         } else {
-            out().println("Would credit " + preview.summary() + "\n" + preview.details());
+            out().println(preview.text());
         }
     }
 
     private void print(final ImportPreview preview, final boolean hasNewMeanings, final Connection connection)
             throws SQLException {
-        final boolean isEmpty = preview.plan().credits().isEmpty();
-        out().println(
-                        isEmpty
-                                ? nothingToCredit(preview)
-                                : "Would credit " + preview.summary() + "\n" + preview.details());
+        out().println(preview.text());
         out().println(preview.columns());
         preview.comparison(connection).ifPresent(out()::println);
         if (hasNewMeanings) {
             out().println("The stated meanings are kept for this header once you repeat the command with --credit");
         }
-        if (!isEmpty) {
+        if (!preview.plan().credits().isEmpty()) {
             out().println("Add --credit to credit them");
         }
     }
@@ -220,7 +214,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
             new KeptMeanings(ledger.connection()).keep(preview.origin().layout(), changed, by());
         }
         if (plan.credits().isEmpty()) {
-            out().println(nothingToCredit(preview));
+            out().println(preview.text());
             return;
         }
         ledger.record(plan.credits(), preview.origin(), by());
@@ -233,10 +227,6 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         } finally {
             listener.accept(ImportProgress.IDLE);
         }
-    }
-
-    private static String nothingToCredit(final ImportPreview preview) {
-        return "Nothing to credit; " + preview.plan().others() + "\n" + preview.details();
     }
 
     private static List<PaymentFile> formerReadings(

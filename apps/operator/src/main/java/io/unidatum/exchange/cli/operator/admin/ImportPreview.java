@@ -35,6 +35,13 @@ record ImportPreview(PaymentFile file, ImportOrigin origin, ImportPlan plan, Ass
                 + columns();
     }
 
+    /** Describes the import without making it. */
+    String text() {
+        final String first =
+                plan.credits().isEmpty() ? "Nothing to credit; " + plan.others() : "Would credit " + summary();
+        return first + "\n" + details();
+    }
+
     String summary() {
         return Plural.of(plan.credits().size(), "payment") + ", " + Echo.amount(plan.total(), asset)
                 + " in all, labelled \"" + origin.label() + "\"; " + plan.others();

@@ -51,6 +51,11 @@ record ImportedPayment(PaymentRow row, PaymentId reference, String contentId, in
         return date + " " + CustomerReference.of(account);
     }
 
+    /** No payment is credited before it arrives. One day allows for the bank's time zone. */
+    static boolean hadArrived(final PaymentRow row, final LocalDate creditedOn) {
+        return !row.date().isAfter(creditedOn.plusDays(1));
+    }
+
     /** Whether a deposit under this row's reference is this payment, rather than another with the same reference. */
     boolean isBookedAs(final LedgerPayments.Booked booked, final int assetId, final String label) {
         return isSameOccasion(booked, label)
@@ -69,8 +74,8 @@ record ImportedPayment(PaymentRow row, PaymentId reference, String contentId, in
         if (booked.date() != null) {
             return booked.date().equals(row.date());
         }
-        // A standing order may repeat its reference after the deposit. One day allows for the bank's time zone.
-        return !row.date().isAfter(booked.creditedOn().plusDays(1));
+        // A standing order may repeat its reference after the deposit.
+        return hadArrived(row, booked.creditedOn());
     }
 
     /** Returns the text for statements. The remittance text stays out of the journal, where it could not be erased. */

@@ -138,8 +138,7 @@ final class Overlaps {
             return other.amount() == row.amount() && other.date() != null && !other.hasSameLayout();
         }
         if (other.date() == null) {
-            return other.amount() == row.amount()
-                    && !row.date().isAfter(other.creditedOn().plusDays(1));
+            return other.amount() == row.amount() && ImportedPayment.hadArrived(row, other.creditedOn());
         }
         if (other.date().equals(row.date())) {
             return other.amount() != row.amount() && !other.hasSameReading();

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
  * difference alone proves nothing. It proves a misreading if another reading of the columns removes every difference.
  */
 final class BalanceCheck {
-    private static final List<String> OPENING = keys("opening balance, beginning balance, starting balance, start"
-            + " balance, previous balance, balance brought forward, anfangssaldo, alter kontostand, beginsaldo, solde"
-            + " initial, saldo inicial, saldo iniziale, saldo poczatkowe");
+    private static final List<String> OPENING = Column.keys("opening balance, beginning balance, starting balance,"
+            + " start balance, previous balance, balance brought forward, anfangssaldo, alter kontostand, beginsaldo,"
+            + " solde initial, saldo inicial, saldo iniziale, saldo poczatkowe");
 
-    private static final List<String> CLOSING = keys("closing balance, ending balance, end balance, balance carried"
-            + " forward, endsaldo, schlusssaldo, neuer kontostand, eindsaldo, solde final, saldo final, saldo koncowe");
+    private static final List<String> CLOSING = Column.keys("closing balance, ending balance, end balance,"
+            + " balance carried forward, endsaldo, schlusssaldo, neuer kontostand, eindsaldo, solde final,"
+            + " saldo final, saldo koncowe");
 
     private static final int MIN_LABEL_LENGTH = "endsaldo".length();
 
@@ -262,9 +263,5 @@ final class BalanceCheck {
                 + first.balance().toPlainString() + ", but the rows lead to "
                 + first.expected().toPlainString()
                 + (differences.size() > 1 ? " (" + differences.size() + " balances differ)" : "");
-    }
-
-    private static List<String> keys(final String labels) {
-        return Stream.of(labels.split(",")).map(Column::key).toList();
     }
 }

@@ -74,7 +74,12 @@ enum Column {
     private final List<String> headings;
 
     Column(final String headings) {
-        this.headings = Stream.of(headings.split(","))
+        this.headings = keys(headings);
+    }
+
+    /** Returns the {@link #key} of each text in a list that is separated by commas. */
+    static List<String> keys(final String list) {
+        return Stream.of(list.split(","))
                 .map(Column::key)
                 .filter(key -> !key.isEmpty())
                 .toList();

@@ -38,24 +38,7 @@ abstract class BankHarness {
                 .fundedAccounts(20)
                 .ledger(database::configureLedger)
                 .launch();
-        exchange.cluster().operatorKey().save(folder.resolve("operator.key"));
-        environment = Map.of(
-                "CLUSTER_HOSTS",
-                "127.0.0.1",
-                "CLUSTER_BASE_PORT",
-                exchange.cluster().members().get(0).archiveControl().split(":")[1],
-                "OPERATOR_KEY_FILE",
-                folder.resolve("operator.key").toString(),
-                "DATA_DIR",
-                folder.toString(),
-                "POSTGRES_PORT",
-                Integer.toString(database.port()),
-                "POSTGRES_DB",
-                database.name(),
-                "POSTGRES_USER",
-                TestPostgres.USER,
-                "POSTGRES_PASSWORD",
-                "postgres");
+        environment = OperatorEnvironment.of(exchange, database, folder);
     }
 
     @AfterAll

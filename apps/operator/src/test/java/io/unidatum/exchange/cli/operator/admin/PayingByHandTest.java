@@ -54,18 +54,7 @@ class PayingByHandTest {
         final Properties login = new Properties();
         login.setProperty("user", TestPostgres.USER);
         ledger = new PostgresServers(database.url(), login);
-        exchange.cluster().operatorKey().save(folder.resolve("operator.key"));
-        environment = new HashMap<>();
-        environment.put("CLUSTER_HOSTS", "127.0.0.1");
-        environment.put(
-                "CLUSTER_BASE_PORT",
-                exchange.cluster().members().get(0).archiveControl().split(":")[1]);
-        environment.put("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString());
-        environment.put("DATA_DIR", folder.toString());
-        environment.put("POSTGRES_PORT", Integer.toString(database.port()));
-        environment.put("POSTGRES_DB", database.name());
-        environment.put("POSTGRES_USER", TestPostgres.USER);
-        environment.put("POSTGRES_PASSWORD", "postgres");
+        environment = OperatorEnvironment.of(exchange, database, folder);
     }
 
     @AfterAll

@@ -48,19 +48,7 @@ class RevenueCommandsTest {
                 .fundedAccounts(2)
                 .ledger(database::configureLedger)
                 .launch();
-        exchange.cluster().operatorKey().save(folder.resolve("operator.key"));
-        environment = Map.ofEntries(
-                Map.entry("CLUSTER_HOSTS", "127.0.0.1"),
-                Map.entry(
-                        "CLUSTER_BASE_PORT",
-                        exchange.cluster().members().get(0).archiveControl().split(":")[1]),
-                Map.entry("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString()),
-                Map.entry("DATA_DIR", folder.toString()),
-                Map.entry("POSTGRES_HOST", "127.0.0.1"),
-                Map.entry("POSTGRES_PORT", Integer.toString(database.port())),
-                Map.entry("POSTGRES_DB", database.name()),
-                Map.entry("POSTGRES_USER", TestPostgres.USER),
-                Map.entry("POSTGRES_PASSWORD", "postgres"));
+        environment = OperatorEnvironment.of(exchange, database, folder);
         exchange.commit(TestCommands.createAccount(1200), TestCommands.withdrawalRules(USD, 5 * ONE, ONE));
     }
 
