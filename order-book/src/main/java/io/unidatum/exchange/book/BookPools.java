@@ -41,7 +41,7 @@ public final class BookPools {
      */
     public long touch(final int number) {
         final PriceLevel level = numbered[number];
-        return level == null ? 0 : level.number + level.last;
+        return level == null ? 0 : level.number + level.last + level.total + (level.ladder == null ? 0 : 1);
     }
 
     PriceLevel acquireLevel() {

@@ -63,16 +63,23 @@ public final class AccessPolicy {
 
     /** Checks that the command is in time or may be late, and does not claim too long a life. */
     RejectReason checkValidity(final Command command) {
-        final long validUntil = command.validUntil();
-        final long deadline = validUntil < 0 && state.hasDeadlines() ? ValidUntil.deadlineNs(validUntil) : validUntil;
+        final long deadline = deadline(state, command.validUntil());
         if (deadline < command.now()) {
             return isLateCancel(command) || getsStoredOutcome(command)
                     ? RejectReason.NONE
                     : RejectReason.EXPIRED_COMMAND;
         }
-        return deadline - command.now() > EngineLimits.MAX_VALID_UNTIL_AHEAD_NS
-                ? RejectReason.VALID_UNTIL_TOO_FAR
-                : RejectReason.NONE;
+        return isInTime(state, command.validUntil()) ? RejectReason.NONE : RejectReason.VALID_UNTIL_TOO_FAR;
+    }
+
+    /** Whether a command's deadline has not passed, and is not too far ahead. */
+    static boolean isInTime(final ExchangeState state, final long validUntil) {
+        final long deadline = deadline(state, validUntil);
+        return deadline >= state.time() && deadline - state.time() <= EngineLimits.MAX_VALID_UNTIL_AHEAD_NS;
+    }
+
+    private static long deadline(final ExchangeState state, final long validUntil) {
+        return validUntil < 0 && state.hasDeadlines() ? ValidUntil.deadlineNs(validUntil) : validUntil;
     }
 
     /** An operator's cancels still expire: a signed one could otherwise be replayed for ever. */

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.journal.JournalRetention;
+import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -113,6 +114,15 @@ public final class ExchangeState extends VersionGates {
             feeAccount = accounts.get(ReservedAccounts.FEES);
         }
         return barrier.preserveAccount(feeAccount);
+    }
+
+    /** Whether no rule or condition of the whole exchange needs more checks than the short cut for orders makes. */
+    public boolean isPlain() {
+        return hasOnlyRulesOfShortCut()
+                && !barrier.isActive()
+                && !overdue.mayExist()
+                && !retention.isOrderEntrySuspended()
+                && capacity.hasAmpleRoomFor(CommandRules.MAX_GROUP_COMMANDS);
     }
 
     /** The most resting orders that an order may look at before it trades. */

@@ -52,6 +52,7 @@ public final class Instrument implements Timed {
     private InstrumentStatus status = InstrumentStatus.OPEN;
     private InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
     private boolean isRestricted;
+    private boolean isPlain = true;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
     private long collarReference;
@@ -189,6 +190,19 @@ public final class Instrument implements Timed {
     /** Whether the instrument is not OPEN, has a price collar or is closed. If not, orders skip those checks. */
     public boolean isRestricted() {
         return isRestricted;
+    }
+
+    /**
+     * Whether the instrument is OPEN and has no purge, so that it accepts any valid order. It may have a price collar,
+     * which applies only when an accepted order is executed.
+     */
+    public boolean isPlain() {
+        return isPlain;
+    }
+
+    /** Whether an order that only rests sets nothing in motion: no stop-loss waits for it, and no trade is pending. */
+    public boolean isQuiet() {
+        return !triggers.hasStandby() && highestTraded == 0;
     }
 
     /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
@@ -418,5 +432,6 @@ public final class Instrument implements Timed {
 
     private void updateRestriction() {
         isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isClosedByPurge;
+        isPlain = status == InstrumentStatus.OPEN && purge == null;
     }
 }

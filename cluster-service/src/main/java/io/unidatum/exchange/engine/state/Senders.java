@@ -49,6 +49,17 @@ public final class Senders {
         return barrier.preserve(byEpoch.get(epoch));
     }
 
+    /** Returns the sender with an epoch if an account has opened it with this API key, and otherwise null. */
+    public Sender ofClient(final long epoch, final long account, final long actor) {
+        final Sender sender = get(epoch);
+        return sender == null
+                        || sender.identity.isGateway()
+                        || sender.identity.account() != account
+                        || sender.identity.actor() != actor
+                ? null
+                : sender;
+    }
+
     /**
      * Starts an epoch. It derives from the cluster time, so that a restore from a backup cannot issue it again.
      *

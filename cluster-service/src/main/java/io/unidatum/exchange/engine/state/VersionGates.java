@@ -15,6 +15,14 @@ public abstract class VersionGates {
 
     VersionGates() {}
 
+    /**
+     * Whether the short cut for orders knows every rule of this version. Add a new version only after its rules about
+     * new orders and cancels have been compared with {@code PlainOrders}.
+     */
+    final boolean hasOnlyRulesOfShortCut() {
+        return encodingVersion >= EncodingVersions.GROUPS && encodingVersion <= EncodingVersions.CUTOFFS;
+    }
+
     /** Whether orders may be more than plain limit and market orders, and stop prices can be amended. */
     public final boolean hasAdvancedOrders() {
         return encodingVersion >= 2;

@@ -5,20 +5,18 @@ import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.Money;
-import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.command.OrderFields;
+import io.unidatum.exchange.engine.rules.FlagRules;
 import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.NewOrderRules;
 import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
-import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.MakerProtection;
 import io.unidatum.exchange.engine.state.OrderKind;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
@@ -168,7 +166,7 @@ final class OrderDraft {
             reason = findPrice(order, command.isTest());
         }
         if (reason == RejectReason.NONE && !plainLimit && orders.flags(order) != 0) {
-            reason = checkFlags(order);
+            reason = FlagRules.check(state, order, replaced.bestFor(order));
         }
 
         return reason == RejectReason.NONE && isLimited
@@ -321,25 +319,5 @@ final class OrderDraft {
         }
         orders.reopen(order, ticks, lots);
         return RejectReason.NONE;
-    }
-
-    private RejectReason checkFlags(final int order) {
-        if (lists.isQuote(order)
-                && MakerProtection.isFrozen(
-                        state.positions.get(orders.account(order), orders.instrument(order)), state.time())) {
-            return RejectReason.MAKER_PROTECTION;
-        }
-        if (orders.has(order, OrderFlag.POST_ONLY)
-                && !orders.isConditional(order)
-                && MarketAccess.wouldTake(
-                        orders.instrument(order), replaced.bestFor(order), orders.side(order), orders.price(order))) {
-            return RejectReason.POST_ONLY_WOULD_TAKE;
-        }
-        if (terms.wouldTriggerAt(order, terms.stopTicks(order))) {
-            return RejectReason.WOULD_TRIGGER;
-        }
-        return orders.has(order, OrderFlag.REDUCE_ONLY) && ReduceOnly.allowedLots(state, order) == 0
-                ? RejectReason.NO_POSITION_TO_REDUCE
-                : RejectReason.NONE;
     }
 }

@@ -20,7 +20,7 @@ public final class OrderFactory {
     }
 
     /** Creates an order. The caller must release it if it is rejected. */
-    int create(
+    public int create(
             final int account,
             final Instrument instrument,
             final int sideOrdinal,
