@@ -45,7 +45,7 @@ final class AlarmsDrill {
         groups.stream()
                 .flatMap(List::stream)
                 .flatMap(one -> one.needs().stream())
-                .forEach(need -> useIfAvailable(run.equipment(), need));
+                .forEach(need -> useIfAvailable(run.injectors(), need));
         return run.play((targets, folder, console) -> watch(groups, factor, targets, folder, console));
     }
 
@@ -93,11 +93,11 @@ final class AlarmsDrill {
                 .toList();
     }
 
-    private static void useIfAvailable(final Equipment equipment, final AlarmTestExchange.Need need) {
+    private static void useIfAvailable(final FaultInjectors injectors, final AlarmTestExchange.Need need) {
         switch (need) {
-            case DISKS -> equipment.useIfAvailable(Equipment.Part.DISK_IMAGES);
-            case CLOCKS -> equipment.useIfAvailable(Equipment.Part.CLOCKS);
-            case SLOW_DISKS -> equipment.useIfAvailable(Equipment.Part.SLOW_DISKS);
+            case DISKS -> injectors.useIfAvailable(FaultInjectors.Part.DISK_IMAGES);
+            case CLOCKS -> injectors.useIfAvailable(FaultInjectors.Part.CLOCKS);
+            case SLOW_DISKS -> injectors.useIfAvailable(FaultInjectors.Part.SLOW_DISKS);
             default -> {
                 // There is nothing to set up: the other prerequisites are installed programs.
             }

@@ -49,7 +49,7 @@ final class ChainsParts {
             return DrillRun.SKIPPED;
         }
         final DrillRun run = new DrillRun(name, Map.of(INTERVAL, "5"));
-        run.equipment().need(Equipment.Part.POWER);
+        run.injectors().need(FaultInjectors.Part.POWER);
         return run.play(ChainsDrill.withPowerCuts(payments()));
     }
 
@@ -72,7 +72,7 @@ final class ChainsParts {
     }
 
     private static DrillRun withStandby(final String name, final Path launcher) {
-        // The DeCoin node is equipment, and is not under test: an older build's is kinder than the real one.
+        // The DeCoin node is injectors, and is not under test: an older build's is kinder than the real one.
         final String ownBuild = UpgradeDrill.swapTo(DrillSettings.launcher());
         return new DrillRun(name, Map.of(INTERVAL, "5", "LEDGERS", "2"))
                 .startBy(launcher)

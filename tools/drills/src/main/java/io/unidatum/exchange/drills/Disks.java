@@ -38,7 +38,7 @@ final class Disks implements AutoCloseable {
      * @param folder the parent of the mount points, which are named after the nodes.
      * @param kind the type of disk.
      */
-    static Disks mount(final Path folder, final RunningExchange exchange, final Equipment.Part kind, final long seed) {
+    static Disks mount(final Path folder, final RunningExchange exchange, final FaultInjectors.Part kind, final long seed) {
         final Disks disks = new Disks(folder, seed);
         try {
             for (final String node : RunningExchange.NODES) {
@@ -54,7 +54,7 @@ final class Disks implements AutoCloseable {
         return disks;
     }
 
-    private void mount(final String node, final Equipment.Part kind) {
+    private void mount(final String node, final FaultInjectors.Part kind) {
         switch (kind) {
             case POWER -> mountVolatile(node, List.of(node));
             case DISK_IMAGES -> unmounts.add(DiskImage.mount(folder.resolve(node), IMAGE_MEGABYTES)::close);

@@ -31,7 +31,7 @@ final class DrillRun {
 
     private final String name;
     private final Map<String, String> settings = new HashMap<>();
-    private final Equipment equipment = new Equipment();
+    private final FaultInjectors injectors = new FaultInjectors();
     private Consumer<RunningExchange> preparation = exchange -> {};
     private Consumer<RunningExchange> onStarted = exchange -> {};
     private Path launcher;
@@ -42,9 +42,9 @@ final class DrillRun {
         this.settings.putAll(settings);
     }
 
-    /** Returns the drill's required and optional equipment. */
-    Equipment equipment() {
-        return equipment;
+    /** Returns the drill's required and optional injectors. */
+    FaultInjectors injectors() {
+        return injectors;
     }
 
     /** Sets an action to run before the exchange starts. */
@@ -68,7 +68,7 @@ final class DrillRun {
     /** Runs the drill and returns its exit code. */
     int play(final Play play) throws Exception {
         final DrillConsole console = new DrillConsole(name);
-        final Optional<String> unavailableReason = equipment.unavailableReason(console);
+        final Optional<String> unavailableReason = injectors.unavailableReason(console);
         if (unavailableReason.isPresent()) {
             console.line("skipped: " + unavailableReason.get());
             return SKIPPED;
@@ -76,9 +76,9 @@ final class DrillRun {
         final long seed =
                 DrillSettings.number("SEED", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0);
         try (DrillFolder folder = DrillFolder.create(name + "-drill");
-                Equipment used = equipment) {
+                FaultInjectors used = injectors) {
             // Release the disks first: a process blocked on a frozen disk cannot be killed.
-            final SignalCleanup cleanup = new SignalCleanup(equipment, this::endExchange, folder);
+            final SignalCleanup cleanup = new SignalCleanup(injectors, this::endExchange, folder);
             try {
                 settings.putAll(used.connect());
                 return play(play, seed, folder.path(), console) ? 0 : FAILED;
@@ -93,13 +93,13 @@ final class DrillRun {
         try (RunningExchange exchange = new RunningExchange(
                 launcher == null ? DrillSettings.launcher() : launcher, folder.resolve("data"), settings)) {
             running = exchange;
-            equipment.place(exchange, folder, seed);
+            injectors.place(exchange, folder, seed);
             preparation.accept(exchange);
             exchange.start();
-            equipment.onStarted(exchange);
+            injectors.onStarted(exchange);
             onStarted.accept(exchange);
             console.line("the exchange runs: REST port " + exchange.ports().rest(0) + ", SEED=" + seed);
-            return play.run(equipment.targets(exchange, seed), folder, console);
+            return play.run(injectors.targets(exchange, seed), folder, console);
         }
     }
 

@@ -32,7 +32,7 @@ final class FaultDrill {
     private Map<String, String> settings = Map.of();
     private int rounds = 5;
     private Duration lasts = Duration.ofSeconds(3);
-    private final Set<Equipment.Part> needs = EnumSet.noneOf(Equipment.Part.class);
+    private final Set<FaultInjectors.Part> needs = EnumSet.noneOf(FaultInjectors.Part.class);
     private boolean unnoticed;
 
     FaultDrill(final String name, final String description, final FaultSource faults) {
@@ -59,8 +59,8 @@ final class FaultDrill {
         return this;
     }
 
-    /** Adds required equipment. */
-    FaultDrill needs(final Equipment.Part part) {
+    /** Adds required injectors. */
+    FaultDrill needs(final FaultInjectors.Part part) {
         needs.add(part);
         return this;
     }
@@ -85,7 +85,7 @@ final class FaultDrill {
         final long count = DrillSettings.number("DRILLS", rounds, 1);
         final long minutes = DrillSettings.number("MINUTES", MAX_MINUTES, 1);
         final DrillRun run = new DrillRun(drill, settings);
-        needs.forEach(run.equipment()::need);
+        needs.forEach(run.injectors()::need);
         return run.run((session, targets) -> {
             session.warmUp();
             final long startNs = System.nanoTime();

@@ -231,7 +231,7 @@ public final class FaultDrills implements TaskCatalogue {
                                 targets -> new Pause(targets.exchange(), "follower", targets.follower()))
                         .lasts(LONG_PAUSE),
                 new FaultDrill("disk-full", "a node's disk is full to the last byte", FaultDrills::fullDisk)
-                        .needs(Equipment.Part.SMALL_DISKS)
+                        .needs(FaultInjectors.Part.SMALL_DISKS)
                         .rounds(2)
                         .lasts(SOME_TIME));
     }
@@ -250,14 +250,14 @@ public final class FaultDrills implements TaskCatalogue {
                                         MachineFaults::stalledDiskOfLeader,
                                         MachineFaults::stalledDiskOfFollower,
                                         MachineFaults::stalledDisks))
-                        .needs(Equipment.Part.DISK_IMAGES)
+                        .needs(FaultInjectors.Part.DISK_IMAGES)
                         .rounds(3)
                         .lasts(Duration.ofSeconds(7)),
                 new FaultDrill(
                                 "disk-low",
                                 "one node's disk is nearly full, then all are",
                                 FaultSource.inTurn(MachineFaults::lowDisk, MachineFaults::lowDisks))
-                        .needs(Equipment.Part.DISK_IMAGES)
+                        .needs(FaultInjectors.Part.DISK_IMAGES)
                         .rounds(2)
                         .lasts(SOME_TIME),
                 new FaultDrill(
@@ -273,7 +273,7 @@ public final class FaultDrills implements TaskCatalogue {
                                 "clock-step",
                                 "a node's clock is set, the leader's and a follower's in turn",
                                 FaultSource.inTurn(MachineFaults::clockOfLeader, MachineFaults::clockOfFollower))
-                        .needs(Equipment.Part.CLOCKS)
+                        .needs(FaultInjectors.Part.CLOCKS)
                         .rounds(6)
                         .lasts(SOME_TIME));
     }
@@ -297,7 +297,7 @@ public final class FaultDrills implements TaskCatalogue {
                                 "gateway-cut-off",
                                 "one of two gateways hears nothing from the nodes, and its clients still reach it",
                                 targets -> new GatewayCutOff(targets.exchange(), targets.network()))
-                        .needs(Equipment.Part.NETWORK)
+                        .needs(FaultInjectors.Part.NETWORK)
                         .settings(TWO_OF_EACH)
                         .rounds(3)
                         .lasts(LONG_PAUSE),
@@ -343,7 +343,7 @@ public final class FaultDrills implements TaskCatalogue {
                                         targets.leader(),
                                         "leader",
                                         targets.random().nextLong())))
-                .map(drill -> drill.needs(Equipment.Part.NETWORK).lasts(SOME_TIME))
+                .map(drill -> drill.needs(FaultInjectors.Part.NETWORK).lasts(SOME_TIME))
                 .toList();
     }
 

@@ -26,10 +26,10 @@ final class NemesisDrill {
     static int run(final String name) throws Exception {
         final long minutes = DrillSettings.number("MINUTES", MINUTES, 1);
         final DrillRun run = new DrillRun(name, RunningExchange.copies(2, 2, 2));
-        run.equipment().useIfAvailable(Equipment.Part.NETWORK);
-        run.equipment().useIfAvailable(Equipment.Part.DISK_IMAGES);
-        run.equipment().useIfAvailable(Equipment.Part.POWER);
-        run.equipment().useIfAvailable(Equipment.Part.CLOCKS);
+        run.injectors().useIfAvailable(FaultInjectors.Part.NETWORK);
+        run.injectors().useIfAvailable(FaultInjectors.Part.DISK_IMAGES);
+        run.injectors().useIfAvailable(FaultInjectors.Part.POWER);
+        run.injectors().useIfAvailable(FaultInjectors.Part.CLOCKS);
         return run.run((session, targets) -> {
             final long startNs = System.nanoTime();
             while (System.nanoTime() - startNs < Duration.ofMinutes(minutes).toNanos()) {

@@ -24,7 +24,7 @@ final class PowerCutDrill {
         final long cuts = DrillSettings.number("DRILLS", CUTS, 1);
         // Take frequent snapshots, so that some cuts interrupt writing or deleting one.
         final DrillRun run = new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "15"));
-        run.equipment().need(Equipment.Part.POWER);
+        run.injectors().need(FaultInjectors.Part.POWER);
         return run.run((session, targets) -> LedgerDrill.withFunds(session, targets, () -> {
             session.warmUp();
             final RunningExchange exchange = targets.exchange();

@@ -172,7 +172,7 @@ public final class AccountCommands {
      * again.
      */
     public CompletableFuture<Receipt> limits(
-            final CommandOrigin origin, final long subAccount, final FirmRequests.Limits limits) {
+            final CommandOrigin origin, final long subAccount, final FirmRequestParser.Limits limits) {
         final CommandOrigin forSubAccount = new CommandOrigin(
                         origin.caller().actingFor(subAccount), origin.requestId(), 0)
                 .inTurn(origin.turn())
@@ -189,7 +189,7 @@ public final class AccountCommands {
 
     /** Transfers funds within the origin's firm. Later reads of either account on this gateway reflect the transfer. */
     public CompletableFuture<Receipt> transfer(
-            final CommandOrigin origin, final int assetId, final FirmRequests.Transfer transfer) {
+            final CommandOrigin origin, final int assetId, final FirmRequestParser.Transfer transfer) {
         return send(
                         EncodedCommand.transfer(sender.header(origin, Access.TRADE, 1), assetId, transfer),
                         RejectTable::ofFirm)

@@ -196,7 +196,7 @@ record EncodedCommand(MutableDirectBuffer buffer, int length, Header header) {
         return of(header, command);
     }
 
-    static EncodedCommand limits(final Header header, final FirmRequests.Limits request) {
+    static EncodedCommand limits(final Header header, final FirmRequestParser.Limits request) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setAccountLimits()
                 .instrumentId(request.instrumentId())
@@ -207,7 +207,7 @@ record EncodedCommand(MutableDirectBuffer buffer, int length, Header header) {
         return of(header, command);
     }
 
-    static EncodedCommand transfer(final Header header, final int assetId, final FirmRequests.Transfer transfer) {
+    static EncodedCommand transfer(final Header header, final int assetId, final FirmRequestParser.Transfer transfer) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.transfer()
                 .fromAccount(transfer.from())

@@ -30,7 +30,7 @@ final class StatusRecorder {
     private final StatusRecords records;
     private final Set<Service> offered;
     private final List<Timer> commands;
-    private Minute minute;
+    private MinuteStatistics minute;
     private long lastSecond;
     private volatile boolean isFailing;
 
@@ -42,11 +42,11 @@ final class StatusRecorder {
 
     /** Records the working services at an epoch second, and returns whether a minute has ended. */
     synchronized boolean note(final long now, final Set<Service> working, final HealthMonitor.Figures figures) {
-        final Minute before = minute;
+        final MinuteStatistics before = minute;
         for (long second = now - lastSecond > MAX_PAUSE_S ? now : lastSecond + 1; second <= now; second++) {
             if (minute == null || !minute.has(second)) {
                 endMinute();
-                minute = new Minute(second);
+                minute = new MinuteStatistics(second);
             }
             minute.note(second, working, figures);
             lastSecond = second;

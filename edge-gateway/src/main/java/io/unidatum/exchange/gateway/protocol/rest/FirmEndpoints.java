@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.history.TransferRow;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
-import io.unidatum.exchange.gateway.core.orders.FirmRequests;
+import io.unidatum.exchange.gateway.core.orders.FirmRequestParser;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -85,7 +85,7 @@ record FirmEndpoints(Core core) {
     private CompletableFuture<Reply> name(final ApiRequest request, final long id, final int status) {
         final CommandOrigin origin = request.origin(Access.TRADE);
         return core.commands()
-                .subAccount(origin, id, FirmRequests.name(request.json()))
+                .subAccount(origin, id, FirmRequestParser.name(request.json()))
                 .thenCompose(receipt -> changed(receipt.id(), status, receipt));
     }
 
@@ -95,7 +95,7 @@ record FirmEndpoints(Core core) {
     CompletableFuture<Reply> limits(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.TRADE);
         final long id = id(request);
-        final FirmRequests.Limits limits = FirmRequests.limits(request.json(), core.instruments());
+        final FirmRequestParser.Limits limits = FirmRequestParser.limits(request.json(), core.instruments());
         return asMaster(origin.caller(), 0, master -> managed(master, origin.caller(), id))
                 .thenCompose(found -> core.commands().limits(origin, id, limits))
                 .thenCompose(receipt -> changed(id, 200, receipt));
@@ -117,7 +117,7 @@ record FirmEndpoints(Core core) {
 
     CompletableFuture<Reply> transfer(final ApiRequest request) {
         final CommandOrigin origin = request.origin(Access.TRADE);
-        final FirmRequests.Transfer wanted = FirmRequests.transfer(request.json());
+        final FirmRequestParser.Transfer wanted = FirmRequestParser.transfer(request.json());
         return core.readModel()
                 .asset(origin.account(), wanted.asset(), core.readWait())
                 .thenCompose(assetId -> core.commands().transfer(origin, assetId, wanted))
@@ -140,7 +140,7 @@ record FirmEndpoints(Core core) {
      * Fails with an error that identifies the blocked account of a transfer, because the cluster's reject does not say
      * which account it is.
      */
-    private CompletableFuture<Receipt> nameBlocked(final long master, final FirmRequests.Transfer transfer) {
+    private CompletableFuture<Receipt> nameBlocked(final long master, final FirmRequestParser.Transfer transfer) {
         return core.readModel()
                 .journalEnd()
                 .thenCompose(end -> core.account(

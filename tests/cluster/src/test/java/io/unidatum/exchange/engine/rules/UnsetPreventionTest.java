@@ -32,7 +32,7 @@ class UnsetPreventionTest {
     private final MarketFixture market = MarketFixture.newest();
 
     @Test
-    void shouldMeanTheDefaultOfEachOrder() {
+    void shouldUseTheDefaultPreventionWhenUnset() {
         accept(send(market, limit(BUY, "1", "90"), NewOrderEncoder.selfTradePreventionEncodingOffset()));
         accept(send(
                 market,

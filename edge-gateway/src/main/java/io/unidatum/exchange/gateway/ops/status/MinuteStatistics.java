@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.Set;
 
 /** One gateway's measurements during one minute. Not thread safe. */
-final class Minute {
+final class MinuteStatistics {
     static final int SECONDS = 60;
 
     private final long start;
@@ -17,7 +17,7 @@ final class Minute {
     private final ObjectNode latencies = row.putObject("latencies");
 
     /** Creates the minute that contains the given epoch second. */
-    Minute(final long second) {
+    MinuteStatistics(final long second) {
         start = second - second % SECONDS;
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The fault injection facilities of a drill: a private network, dedicated disks and adjustable clocks. Optional parts
  * are omitted if the machine does not support them. Not thread safe.
  */
-final class Equipment implements AutoCloseable {
+final class FaultInjectors implements AutoCloseable {
     /** The available facilities. */
     enum Part {
         /** A separate network namespace for each node. */
@@ -70,7 +70,7 @@ final class Equipment implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Creates the network if it is used, and returns the exchange settings that the equipment requires. */
+    /** Creates the network if it is used, and returns the exchange settings that the injectors requires. */
     Map<String, String> connect() {
         final Map<String, String> settings = new HashMap<>();
         if (used.contains(Part.NETWORK)) {
@@ -83,7 +83,7 @@ final class Equipment implements AutoCloseable {
         return settings;
     }
 
-    /** Attaches the equipment to the nodes. Call before the exchange starts. */
+    /** Attaches the injectors to the nodes. Call before the exchange starts. */
     void place(final RunningExchange exchange, final Path folder, final long seed) {
         if (network != null) {
             network.place(exchange);

@@ -13,10 +13,10 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  * Parses requests for sub-accounts, limits and transfers. Invalid input fails with a code such as MISSING_FIELD or
  * INVALID_FIELD. Stateless.
  */
-public final class FirmRequests {
+public final class FirmRequestParser {
     private static final int MAX_DIGITS = 19;
 
-    private FirmRequests() {}
+    private FirmRequestParser() {}
 
     /** A transfer request. The asset is in upper case, and the amount in units of 10<sup>-8</sup>. */
     public record Transfer(long from, long to, String asset, long amount) {}
