@@ -9,13 +9,13 @@ import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.connection.ReopenGate;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
-import io.unidatum.exchange.gateway.core.orders.CommandWindow;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
+import io.unidatum.exchange.gateway.core.orders.WindowShares;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
 
@@ -51,7 +51,7 @@ record Trading(
         final OrderRateLimit rateLimit = new OrderRateLimit(
                 ctx.maxOrdersPerSecond, ctx.maxOrdersPerSecondPerAccount, views.apiKeys()::firmOf, ctx.nanoClock);
         final OrderBacklog backlog = new OrderBacklog(limits.orderBacklog, ctx.nanoClock);
-        final CommandWindow window = new CommandWindow(limits.windowSize, client::freeSlots, views.apiKeys()::firmOf);
+        final WindowShares window = new WindowShares(limits.windowSize, client::freeSlots, views.apiKeys()::firmOf);
         final OrderAdmission admission =
                 new OrderAdmission(views.apiKeys(), rateLimit, backlog, window::refuses, ctx.nanoClock);
         final CommandSender sender = new CommandSender(

@@ -12,10 +12,10 @@ import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.orders.ClusterVersion;
-import io.unidatum.exchange.gateway.core.view.Asset;
+import io.unidatum.exchange.gateway.core.view.AssetInfo;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -134,9 +134,9 @@ final class ViewListener extends AccountFeed {
 
     private void publishReferenceData(final ExchangeView view) {
         hasChangedReferenceData = false;
-        instruments.replaceAssets(view.assets().stream().map(Asset::of).toList());
+        instruments.replaceAssets(view.assets().stream().map(AssetInfo::of).toList());
         instruments.replace(view.instruments().stream()
-                .map(instrument -> Instrument.of(instrument, view))
+                .map(instrument -> InstrumentInfo.of(instrument, view))
                 .toList());
     }
 }

@@ -11,13 +11,13 @@ record Contents(Map<String, List<Entry>> groups) {
     static final String OVERVIEW = "overview";
     static final String INDEX = "index";
 
-    record Entry(Page page, String title, String summary) {}
+    record Entry(ServedPage page, String title, String summary) {}
 
-    static Contents of(final Map<String, Page> pages) {
-        final Map<String, Page> unlisted = new TreeMap<>(pages);
+    static Contents of(final Map<String, ServedPage> pages) {
+        final Map<String, ServedPage> unlisted = new TreeMap<>(pages);
         final Map<String, List<Entry>> groups = new LinkedHashMap<>();
-        for (final Page.Row row : unlisted.remove(INDEX).rows()) {
-            final Page page = unlisted.remove(Links.toHtml(row.links(0).get(0)));
+        for (final ServedPage.Row row : unlisted.remove(INDEX).rows()) {
+            final ServedPage page = unlisted.remove(Links.toHtml(row.links(0).get(0)));
             if (page != null) {
                 groups.computeIfAbsent(heading(row.section()), name -> new ArrayList<>())
                         .add(new Entry(page, row.text(0), row.text(1)));
@@ -35,7 +35,7 @@ record Contents(Map<String, List<Entry>> groups) {
         return Character.toUpperCase(anchor.charAt(0)) + anchor.substring(1).replace('-', ' ');
     }
 
-    List<Page> pages() {
+    List<ServedPage> pages() {
         return groups.values().stream().flatMap(List::stream).map(Entry::page).toList();
     }
 

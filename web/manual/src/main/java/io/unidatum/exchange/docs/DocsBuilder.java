@@ -51,18 +51,18 @@ public final class DocsBuilder {
     static Map<String, byte[]> build(final Path repository) throws IOException {
         final Map<String, String> served = Sources.of(repository);
         final Map<String, byte[]> files = new TreeMap<>();
-        final Map<String, Page> pages = new TreeMap<>();
+        final Map<String, ServedPage> pages = new TreeMap<>();
         for (final Map.Entry<String, String> source : served.entrySet()) {
             final Path file = repository.resolve(source.getKey());
             if (source.getValue().endsWith(".md")) {
                 final String name = source.getValue().replaceFirst("\\.md$", "");
-                pages.put(name, new Page(name, Links.toServed(Files.readString(file), source.getKey(), served)));
+                pages.put(name, new ServedPage(name, Links.toServed(Files.readString(file), source.getKey(), served)));
             } else {
                 files.put(source.getValue(), Files.readAllBytes(file));
             }
         }
         final Map<String, Object> api = new Yaml().load(Files.readString(repository.resolve("docs/openapi.yaml")));
-        pages.put(ApiReference.NAME, new Page(ApiReference.NAME, new ApiReference(api).markdown()));
+        pages.put(ApiReference.NAME, new ServedPage(ApiReference.NAME, new ApiReference(api).markdown()));
 
         final ObjectMapper json = new ObjectMapper();
         final Contents contents = Contents.of(pages);
@@ -81,8 +81,8 @@ public final class DocsBuilder {
         }
 
         final MovedAnchors moved = new MovedAnchors(resource("moved-anchors.txt"), pages);
-        pages.put(Contents.INDEX, new Page(Contents.INDEX, resource("index.md") + contents.markdown("")));
-        for (final Page page : pages.values()) {
+        pages.put(Contents.INDEX, new ServedPage(Contents.INDEX, resource("index.md") + contents.markdown("")));
+        for (final ServedPage page : pages.values()) {
             files.put(page.name() + ".md", bytes(page.markdown()));
             files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents, moved.from(page))));
         }

@@ -20,9 +20,9 @@ final class ErrorCatalogue {
      */
     record Entry(String code, String api, Integer status, String retry, String meaning, String documentation) {}
 
-    static List<Entry> of(final Page errors) {
+    static List<Entry> of(final ServedPage errors) {
         final List<Entry> entries = new ArrayList<>();
-        for (final Page.Row row : errors.rows()) {
+        for (final ServedPage.Row row : errors.rows()) {
             final Integer status = row.text(1).isEmpty() ? null : Integer.valueOf(row.text(1));
             final String retry = row.text(2).isEmpty() ? "no" : row.text(2);
             if (!RETRIES.contains(retry)) {

@@ -15,7 +15,7 @@ import org.commonmark.renderer.html.HtmlRenderer;
 /** Renders a manual page as HTML with a navigation sidebar. Stateless. */
 final class HtmlPage {
     private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
-            .extensions(Page.EXTENSIONS)
+            .extensions(ServedPage.EXTENSIONS)
             .escapeHtml(true)
             .attributeProviderFactory(context -> new Attributes())
             .build();
@@ -73,7 +73,7 @@ final class HtmlPage {
      * Renders a page. Each anchor whose content has moved becomes a link to the new location, which the page's script
      * follows.
      */
-    static String of(final Page page, final Contents contents, final Map<String, String> moved) {
+    static String of(final ServedPage page, final Contents contents, final Map<String, String> moved) {
         // An empty header cell labels nothing, so render it as a data cell.
         final StringBuilder text =
                 new StringBuilder(RENDERER.render(page.parse()).replace("<th></th>", "<td></td>"));
@@ -94,7 +94,7 @@ final class HtmlPage {
         return code.matches("[A-Z]\\w+|-?\\d+");
     }
 
-    private static String navigation(final Page current, final Contents contents) {
+    private static String navigation(final ServedPage current, final Contents contents) {
         final StringBuilder html = new StringBuilder();
         contents.groups().forEach((reader, entries) -> {
             html.append("    <strong>").append(escape(reader)).append("</strong>\n    <ul>\n");
@@ -112,7 +112,7 @@ final class HtmlPage {
         return html.toString();
     }
 
-    private static String sections(final Page page) {
+    private static String sections(final ServedPage page) {
         final StringBuilder html = new StringBuilder("<ul>\n");
         final Headings headings = new Headings();
         for (Node node = page.parse().getFirstChild(); node != null; node = node.getNext()) {

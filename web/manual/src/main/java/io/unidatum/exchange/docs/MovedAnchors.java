@@ -9,13 +9,13 @@ final class MovedAnchors {
     private static final String ALL_ROWS = "*";
 
     private final List<String[]> moves;
-    private final Map<String, Page> pages;
+    private final Map<String, ServedPage> pages;
 
     /**
      * Parses a list with an old and a new address on each line. An old anchor of {@code *} redirects the anchors of all
      * table rows that are now on the new page. An old address without an anchor redirects a whole page.
      */
-    MovedAnchors(final String list, final Map<String, Page> pages) {
+    MovedAnchors(final String list, final Map<String, ServedPage> pages) {
         this.moves = list.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.split("\\s+"))
@@ -31,7 +31,7 @@ final class MovedAnchors {
     }
 
     /** The new address for each old anchor of a page. */
-    Map<String, String> from(final Page page) {
+    Map<String, String> from(final ServedPage page) {
         final Map<String, String> moved = new TreeMap<>();
         for (final String[] move : moves) {
             if (move[0].equals(page.name() + "#" + ALL_ROWS) && pages.containsKey(move[1])) {

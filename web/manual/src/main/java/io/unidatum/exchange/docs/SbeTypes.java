@@ -9,7 +9,7 @@ final class SbeTypes {
             "char", 1, "int8", 1, "uint8", 1, "int16", 2, "uint16", 2, "int32", 4, "uint32", 4, "int64", 8, "uint64",
             8);
 
-    private final Map<String, XmlElement> types = new HashMap<>();
+    private final Map<String, EditableXmlElement> types = new HashMap<>();
     private final Map<String, Integer> lengths = new HashMap<>(PRIMITIVE_LENGTHS);
 
     static boolean isPrimitive(final String name) {
@@ -25,8 +25,8 @@ final class SbeTypes {
     }
 
     /** Adds the definitions of a {@code types} element. */
-    void addAll(final XmlElement definitions) {
-        for (final XmlElement type : definitions.children()) {
+    void addAll(final EditableXmlElement definitions) {
+        for (final EditableXmlElement type : definitions.children()) {
             final String name = type.get("name");
             if (types.putIfAbsent(name, type) != null) {
                 throw new IllegalArgumentException("two SBE schemas define the type " + name + ": rename one of them");
@@ -35,18 +35,18 @@ final class SbeTypes {
         }
     }
 
-    XmlElement get(final String name) {
+    EditableXmlElement get(final String name) {
         return types.get(name);
     }
 
     /** Returns the length in bytes of the fixed fields of a message or a repeating group. */
-    int blockLength(final XmlElement block) {
+    int blockLength(final EditableXmlElement block) {
         return block.children("field").stream()
                 .mapToInt(field -> lengths.get(field.get("type")))
                 .sum();
     }
 
-    private int length(final XmlElement type) {
+    private int length(final EditableXmlElement type) {
         return switch (type.tag()) {
             case "composite" -> type.children().stream().mapToInt(this::length).sum();
             case "enum", "set" -> lengths.get(type.get("encodingType"));

@@ -25,14 +25,14 @@ record Schemas(String version, LocalDate deprecated, LocalDate endOfLife) {
         }
     }
 
-    static Schemas of(final Page page) {
-        final List<Page.Row> rows = page.rows().stream()
+    static Schemas of(final ServedPage page) {
+        final List<ServedPage.Row> rows = page.rows().stream()
                 .filter(row -> row.section().equals("versions"))
                 .toList();
         if (rows.size() != 1) {
             throw new IllegalArgumentException("schemas.md must list one version: the build has the files of only one");
         }
-        final Page.Row row = rows.get(0);
+        final ServedPage.Row row = rows.get(0);
         return new Schemas(row.text(0), date(row.text(1)), date(row.text(2)));
     }
 

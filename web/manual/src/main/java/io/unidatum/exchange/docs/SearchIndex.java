@@ -27,7 +27,7 @@ final class SearchIndex {
                 .get(CONTRIBUTORS)
                 .forEach(entry -> headingsOnly.add(entry.page().name()));
         final List<Map<String, String>> sections = new ArrayList<>();
-        for (final Page page : contents.pages()) {
+        for (final ServedPage page : contents.pages()) {
             final Headings headings = new Headings();
             for (Node node = page.parse().getFirstChild(); node != null; node = node.getNext()) {
                 if (node instanceof Heading) {

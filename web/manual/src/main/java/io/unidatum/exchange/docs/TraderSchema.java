@@ -22,23 +22,23 @@ final class TraderSchema {
     /** In the order of their template id ranges, and of their columns in the table of versions. */
     private static final List<String> SOURCES = List.of("session.xml", "order-entry.xml", "public-data.xml");
 
-    private final List<XmlElement> sources = new ArrayList<>();
+    private final List<EditableXmlElement> sources = new ArrayList<>();
     private final SbeTypes types = new SbeTypes();
-    private final Map<String, XmlElement> usedTypes = new LinkedHashMap<>();
-    private final List<Page.Row> messages;
-    private final List<Page.Row> versions;
+    private final Map<String, EditableXmlElement> usedTypes = new LinkedHashMap<>();
+    private final List<ServedPage.Row> messages;
+    private final List<ServedPage.Row> versions;
 
     /**
      * Reads the page's tables and the source schemas.
      *
      * @param files the served files, by their path below {@code /docs/}.
      */
-    TraderSchema(final Page page, final Map<String, byte[]> files) {
+    TraderSchema(final ServedPage page, final Map<String, byte[]> files) {
         messages = rowsOf(page, "messages");
         versions = rowsOf(page, "versions-of-the-traders-schema");
-        types.addAll(XmlElement.parse(files.get("sbe/common-types.xml")));
+        types.addAll(EditableXmlElement.parse(files.get("sbe/common-types.xml")));
         for (final String name : SOURCES) {
-            final XmlElement source = XmlElement.parse(files.get("sbe/" + name));
+            final EditableXmlElement source = EditableXmlElement.parse(files.get("sbe/" + name));
             source.children("types").forEach(types::addAll);
             sources.add(source);
         }
@@ -46,30 +46,30 @@ final class TraderSchema {
 
     String xml() {
         use("messageHeader", 0);
-        final List<XmlElement> selected = messages.stream().map(this::message).toList();
-        final XmlElement schema = new XmlElement("sbe:messageSchema")
+        final List<EditableXmlElement> selected = messages.stream().map(this::message).toList();
+        final EditableXmlElement schema = new EditableXmlElement("sbe:messageSchema")
                 .set("xmlns:sbe", "http://fixprotocol.io/2016/sbe")
                 .set("package", "unidatum.sbe")
                 .set("id", SCHEMA_ID)
                 .set("version", versions.size() - 1)
                 .set("byteOrder", "littleEndian")
                 .set("description", "All messages of the binary port. Generated; see /docs/schemas");
-        final XmlElement definitions = new XmlElement("types");
+        final EditableXmlElement definitions = new EditableXmlElement("types");
         definitions.children().addAll(usedTypes.values());
         schema.children().add(definitions);
         schema.children().addAll(selected);
         return schema.document();
     }
 
-    private static List<Page.Row> rowsOf(final Page page, final String section) {
+    private static List<ServedPage.Row> rowsOf(final ServedPage page, final String section) {
         return page.rows().stream().filter(row -> row.section().equals(section)).toList();
     }
 
-    private XmlElement message(final Page.Row row) {
+    private EditableXmlElement message(final ServedPage.Row row) {
         final int id = Integer.parseInt(row.text(0));
         final String name = row.text(1);
         final int source = id / TEMPLATES_PER_SOURCE;
-        final XmlElement message = sources.get(source).children("sbe:message").stream()
+        final EditableXmlElement message = sources.get(source).children("sbe:message").stream()
                 .filter(each -> each.get("name").equals(name) && each.number("id", -1) == id % TEMPLATES_PER_SOURCE)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("schemas.md: " + SOURCES.get(source)
@@ -79,10 +79,10 @@ final class TraderSchema {
     }
 
     /** Converts a message or a repeating group. */
-    private void convertBlock(final XmlElement block, final int source) {
+    private void convertBlock(final EditableXmlElement block, final int source) {
         block.set("blockLength", types.blockLength(block));
         convertVersion(block, source);
-        for (final XmlElement member : block.children()) {
+        for (final EditableXmlElement member : block.children()) {
             if (member.tag().equals("group")) {
                 use(member.get("dimensionType"), source);
                 convertBlock(member, source);
@@ -92,7 +92,7 @@ final class TraderSchema {
         }
     }
 
-    private void convertField(final XmlElement field, final int source) {
+    private void convertField(final EditableXmlElement field, final int source) {
         final String type = field.get("type");
         if (SbeTypes.isPrimitive(type)) {
             field.set("type", named(type, field.get("presence").equals("optional")));
@@ -106,7 +106,7 @@ final class TraderSchema {
         if (usedTypes.containsKey(name)) {
             return;
         }
-        final XmlElement type = types.get(name);
+        final EditableXmlElement type = types.get(name);
         if (type.get("characterEncoding").equals("US-ASCII")) {
             type.set("characterEncoding", "ASCII");
         } else {
@@ -123,7 +123,7 @@ final class TraderSchema {
     /** Defines a type for a primitive one, and returns its name. */
     private String named(final String primitive, final boolean isOptional) {
         final String name = primitive + (isOptional ? "OrNull" : "Value");
-        final XmlElement type = new XmlElement("type").set("name", name).set("primitiveType", primitive);
+        final EditableXmlElement type = new EditableXmlElement("type").set("name", name).set("primitiveType", primitive);
         if (isOptional) {
             type.set("presence", "optional").set("nullValue", SbeTypes.nullValue(primitive));
         }
@@ -132,7 +132,7 @@ final class TraderSchema {
     }
 
     /** Replaces a version of the source schema with the first version of the traders' schema that covers it. */
-    private void convertVersion(final XmlElement element, final int source) {
+    private void convertVersion(final EditableXmlElement element, final int source) {
         final int since = element.number("sinceVersion", 0);
         int version = 0;
         while (version < versions.size() - 1

@@ -139,12 +139,12 @@ class DocsBuilderTest {
     void shouldRefuseAnEndOfLifeBeforeTheDeprecation() {
         final String table = "# Versions\n|version|deprecated|end of life|\n|-|-|-|\n|`v1`|%s|2030-07-01|\n";
 
-        assertThat(Schemas.of(new Page("", table.formatted("2030-06-30")))
+        assertThat(Schemas.of(new ServedPage("", table.formatted("2030-06-30")))
                         .index(Map.of())
                         .toString())
                 .contains("deprecated=2030-06-30", "end_of_life=2030-07-01");
         for (final String deprecated : List.of("no", "2030-07-02")) {
-            assertThatThrownBy(() -> Schemas.of(new Page("", table.formatted(deprecated))))
+            assertThatThrownBy(() -> Schemas.of(new ServedPage("", table.formatted(deprecated))))
                     .hasMessageContaining("deprecate v1 before its end of life");
         }
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.OpenWithdrawal;
+import io.unidatum.exchange.cli.operator.admin.ClusterWithdrawal;
 import io.unidatum.exchange.cli.operator.admin.Payability;
 import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
 import io.unidatum.exchange.cli.operator.state.StatePage;
@@ -216,8 +216,8 @@ final class AdminViews {
     static List<Map<String, Object>> withdrawals(final AdminRunner runner, final boolean withNames) {
         final StateQuery query =
                 StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS);
-        final List<OpenWithdrawal> open = runner.read(
-                state -> OpenWithdrawal.of(state.read(query)).limit(MAX_ROWS).toList());
+        final List<ClusterWithdrawal> open = runner.read(
+                state -> ClusterWithdrawal.of(state.read(query)).limit(MAX_ROWS).toList());
         final Map<Long, Set<PaymentObstacle>> obstacles = new Payability(runner::database).obstacles(open);
         return open.stream()
                 .map(each -> withdrawal(each, obstacles.get(each.id()), withNames))
@@ -225,7 +225,7 @@ final class AdminViews {
     }
 
     private static Map<String, Object> withdrawal(
-            final OpenWithdrawal open, final Set<PaymentObstacle> obstacles, final boolean withName) {
+            final ClusterWithdrawal open, final Set<PaymentObstacle> obstacles, final boolean withName) {
         final WithdrawalView withdrawal = open.terms();
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", Long.toString(withdrawal.withdrawalId()));

@@ -5,8 +5,8 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.SessionIds;
@@ -282,7 +282,7 @@ public final class LogicalConnections {
         final ConnectionState state = connection.wanted();
         connection.sending();
         cluster.report(
-                        new CommandOrigin(connection.caller(), RequestId.random(), connection.id()),
+                        new CommandOrigin(connection.caller(), GatewayRequestId.random(), connection.id()),
                         connection.sessionId(),
                         state == ConnectionState.OPEN ? connection.gracePeriodNs() : 0,
                         state)

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.Markets;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,7 @@ public final class AggregateReader {
     }
 
     /** Returns the latest aggregates, oldest first, from the feed if it has enough and otherwise from the database. */
-    public CompletableFuture<List<AggregateTrade>> latest(final Instrument instrument, final int limit) {
+    public CompletableFuture<List<AggregateTrade>> latest(final InstrumentInfo instrument, final int limit) {
         return markets.query(instrument, market -> market.latestTrades(TradingHistory.MAX_ROWS))
                 .thenCompose(fromFeed -> {
                     final List<AggregateTrade> found = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class AggregateReader {
     /**
      * Returns the aggregates in a span, oldest first. An aggregate that began before the span's first id is omitted.
      */
-    public CompletableFuture<List<AggregateTrade>> read(final Instrument instrument, final Span span) {
+    public CompletableFuture<List<AggregateTrade>> read(final InstrumentInfo instrument, final Span span) {
         // Read one extra row to see whether the last aggregate is complete.
         final Span page = page(span, span.fromId(), span.beforeId(), span.limit() + 1);
         if (span.fromId() == 0) {
@@ -50,7 +50,7 @@ public final class AggregateReader {
     }
 
     private CompletableFuture<List<AggregateTrade>> read(
-            final Instrument instrument, final Span span, final int limit, final List<AggregateTrade> found) {
+            final InstrumentInfo instrument, final Span span, final int limit, final List<AggregateTrade> found) {
         return history.trades(instrument, span).thenCompose(page -> {
             page.rowsUnlessArchived(span).forEach(trade -> add(found, trade));
             if (found.size() <= limit && page.hasMore()) {

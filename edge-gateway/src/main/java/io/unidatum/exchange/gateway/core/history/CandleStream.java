@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,19 +19,19 @@ final class CandleStream {
 
     private static final int MAX_EARLY = 10_000;
 
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final CandleInterval interval;
     private final Set<CandleSubscription> members = new LinkedHashSet<>();
     private final List<FeedMessage.Trade> early = new ArrayList<>();
     private CandleTail tail;
     private boolean tradesMissing;
 
-    CandleStream(final Instrument instrument, final CandleInterval interval) {
+    CandleStream(final InstrumentInfo instrument, final CandleInterval interval) {
         this.instrument = instrument;
         this.interval = interval;
     }
 
-    Instrument instrument() {
+    InstrumentInfo instrument() {
         return instrument;
     }
 

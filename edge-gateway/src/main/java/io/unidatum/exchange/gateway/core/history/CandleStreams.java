@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.market.Subscription;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ public final class CandleStreams implements FeedListener {
      */
     public Subscription subscribe(
             final MarketListener listener,
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final CandleInterval interval,
             final JsonNode id) {
         final CandleStream stream = streams.computeIfAbsent(

@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.RecentTrades;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -59,7 +59,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
 
     @Override
     public CompletableFuture<List<Candle>> candles(
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final CandleInterval interval,
             final long fromNs,
             final long beforeNs,
@@ -73,7 +73,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     }
 
     @Override
-    public CompletableFuture<Page<FeedMessage.Trade>> trades(final Instrument instrument, final Span span) {
+    public CompletableFuture<Page<FeedMessage.Trade>> trades(final InstrumentInfo instrument, final Span span) {
         return fromFeed(instrument).thenCompose(fromFeed -> history.queryPatiently(
                         fromFeed.need(), Stored.of(0, TradeRows.of(instrument.instrumentId(), span)))
                 .thenApply(written -> written.archived()
@@ -85,7 +85,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     }
 
     @Override
-    public CompletableFuture<Boolean> completeLatest(final Instrument instrument, final int count) {
+    public CompletableFuture<Boolean> completeLatest(final InstrumentInfo instrument, final int count) {
         return past.complete(instrument, count);
     }
 
@@ -242,7 +242,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
     /** The trades received from the feed, and the sequence that the ledger must reach to cover all earlier ones. */
     private record FeedTrades(List<FeedMessage.Trade> trades, History.Need need) {}
 
-    private CompletableFuture<FeedTrades> fromFeed(final Instrument instrument) {
+    private CompletableFuture<FeedTrades> fromFeed(final InstrumentInfo instrument) {
         if (history == null) {
             return OrderFinder.noHistory();
         }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -87,7 +87,7 @@ public final class OrderRows {
      */
     public OrderRecord order(final ResultSet rows, final List<Fill> fills) throws SQLException {
         final OrderSpec spec = OrderColumnReader.spec(rows);
-        final Instrument instrument = instruments.find(spec.instrumentId());
+        final InstrumentInfo instrument = instruments.find(spec.instrumentId());
         return new OrderRecord(
                 rows.getLong("order_id"),
                 rows.getLong("account_id"),

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.market.MarketHub;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,7 +30,7 @@ final class TradeBackfiller {
     }
 
     /** Ensures that the hub has the last {@code count} trades. Completes with false if some may be missing. */
-    CompletableFuture<Boolean> complete(final Instrument instrument, final int count) {
+    CompletableFuture<Boolean> complete(final InstrumentInfo instrument, final int count) {
         if (history == null) {
             return CompletableFuture.completedFuture(true);
         }
@@ -38,7 +38,7 @@ final class TradeBackfiller {
                 .thenCompose(last -> last == 0 ? CompletableFuture.completedFuture(true) : read(instrument, last));
     }
 
-    private CompletableFuture<Boolean> read(final Instrument instrument, final long lastSequence) {
+    private CompletableFuture<Boolean> read(final InstrumentInfo instrument, final long lastSequence) {
         if (System.nanoTime() - retryNs >= 0) {
             return query(instrument, lastSequence, TIMEOUT).exceptionally(failure -> {
                 retryNs = System.nanoTime() + PAUSE_NS;
@@ -57,7 +57,7 @@ final class TradeBackfiller {
     }
 
     private CompletableFuture<Boolean> query(
-            final Instrument instrument, final long lastSequence, final Duration wait) {
+            final InstrumentInfo instrument, final long lastSequence, final Duration wait) {
         final History.Need need = new History.Need(hub.restartSequence(), wait);
         return history.trades(instrument.instrumentId(), lastSequence, MarketHub.MAX_TRADES, need)
                 .thenApplyAsync(

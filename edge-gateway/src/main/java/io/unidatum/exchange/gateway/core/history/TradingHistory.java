@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -30,7 +30,7 @@ public interface TradingHistory {
      * @return oldest first.
      */
     CompletableFuture<List<Candle>> candles(
-            Instrument instrument, CandleInterval interval, long fromNs, long beforeNs, int limit);
+            InstrumentInfo instrument, CandleInterval interval, long fromNs, long beforeNs, int limit);
 
     /** The window of {@link #averagePrice}. */
     int AVERAGED_MINUTES = 5;
@@ -41,7 +41,7 @@ public interface TradingHistory {
      *
      * @return the price in units of 10<sup>-8</sup>, or 0 if the market has never traded.
      */
-    default CompletableFuture<Long> averagePrice(final Instrument instrument) {
+    default CompletableFuture<Long> averagePrice(final InstrumentInfo instrument) {
         return candles(instrument, CandleInterval.MINUTE, LATEST, Long.MAX_VALUE, AVERAGED_MINUTES)
                 .thenApply(Candle::averagePrice);
     }
@@ -51,11 +51,11 @@ public interface TradingHistory {
      *
      * @return false if some may be missing.
      */
-    default CompletableFuture<Boolean> completeLatest(final Instrument instrument, final int count) {
+    default CompletableFuture<Boolean> completeLatest(final InstrumentInfo instrument, final int count) {
         return CompletableFuture.completedFuture(true);
     }
 
-    CompletableFuture<Page<FeedMessage.Trade>> trades(Instrument instrument, Span span);
+    CompletableFuture<Page<FeedMessage.Trade>> trades(InstrumentInfo instrument, Span span);
 
     /** Returns an account's fills. Both sides of a self-trade, which auctions allow, are on the same page. */
     CompletableFuture<Page<Fill>> fills(FillFilter filter, long minSequence);

@@ -18,7 +18,7 @@ public sealed interface FeedMessage {
     /** Price levels, stored as parallel arrays. In an update, a quantity of 0 means that the level was removed. */
     record Levels(long[] prices, long[] quantities) {}
 
-    /** The best {@link BookSide#CAPACITY} levels of each side, best first. */
+    /** The best {@link BestLevels#CAPACITY} levels of each side, best first. */
     record Book(int instrumentId, long sequence, long timeNs, InstrumentStatus status, Levels bids, Levels asks)
             implements FeedMessage {}
 

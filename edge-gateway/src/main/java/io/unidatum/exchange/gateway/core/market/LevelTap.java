@@ -6,7 +6,7 @@ import io.unidatum.exchange.client.market.TouchedLevels;
 import io.unidatum.exchange.sbe.common.Side;
 
 /**
- * Produces the messages that keep a {@link BookSide} equal to the best levels of one side of a book. Confined to the
+ * Produces the messages that keep a {@link BestLevels} equal to the best levels of one side of a book. Confined to the
  * read model's thread.
  */
 final class LevelTap {
@@ -32,7 +32,7 @@ final class LevelTap {
 
     /** Returns the levels that have changed since the last flush, and those that have moved up past the old cut. */
     FeedMessage.Levels changes() {
-        int known = Math.min(levels.size(), BookSide.CAPACITY);
+        int known = Math.min(levels.size(), BestLevels.CAPACITY);
         while (known > 0 && isBeyondCut(levels.price(known - 1))) {
             known--;
         }
@@ -46,14 +46,14 @@ final class LevelTap {
 
     /** Copies the best levels from a depth on, behind some unused elements, and moves the cut. */
     private FeedMessage.Levels after(final int firstDepth, final int unused) {
-        final int depth = Math.min(levels.size(), BookSide.CAPACITY);
+        final int depth = Math.min(levels.size(), BestLevels.CAPACITY);
         final int count = unused + depth - firstDepth;
         final FeedMessage.Levels copy = new FeedMessage.Levels(new long[count], new long[count]);
         for (int i = unused; i < count; i++) {
             copy.prices()[i] = levels.price(firstDepth + i - unused);
             copy.quantities()[i] = levels.quantity(firstDepth + i - unused);
         }
-        cut = depth == BookSide.CAPACITY ? levels.price(depth - 1) : NOT_CUT;
+        cut = depth == BestLevels.CAPACITY ? levels.price(depth - 1) : NOT_CUT;
         return copy;
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** The best price levels of one market's book. Confined to the hub's event loop. */
 public final class MarketBook {
-    private final BookSide bids = new BookSide(true);
-    private final BookSide asks = new BookSide(false);
+    private final BestLevels bids = new BestLevels(true);
+    private final BestLevels asks = new BestLevels(false);
     private final List<DepthChanges> changes = new ArrayList<>();
     private boolean isKnown;
     private long sequence;
@@ -26,11 +26,11 @@ public final class MarketBook {
         return sequence;
     }
 
-    public BookSide bids() {
+    public BestLevels bids() {
         return bids;
     }
 
-    public BookSide asks() {
+    public BestLevels asks() {
         return asks;
     }
 
@@ -67,7 +67,7 @@ public final class MarketBook {
      */
     void on(final FeedMessage.Book book) {
         final int depth = Math.max(book.bids().prices().length, book.asks().prices().length);
-        if (!isKnown || depth == BookSide.CAPACITY || bids.isCut() || asks.isCut()) {
+        if (!isKnown || depth == BestLevels.CAPACITY || bids.isCut() || asks.isCut()) {
             changes.forEach(collected -> collected.restart(book.sequence() + 1));
         } else {
             changes.forEach(collected -> collected.add(bids.changesTo(book.bids()), asks.changesTo(book.asks())));

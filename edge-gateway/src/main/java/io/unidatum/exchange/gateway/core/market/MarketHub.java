@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -130,7 +130,7 @@ public final class MarketHub {
     public Subscription subscribe(
             final MarketListener listener,
             final Channel channel,
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final int depth,
             final JsonNode id) {
         final LiveMarket market = market(instrument);
@@ -146,7 +146,7 @@ public final class MarketHub {
      *
      * @return the latest trades; none while the gateway is behind, since newer ones may be missing then.
      */
-    public RecentTrades recentTrades(final Instrument instrument) {
+    public RecentTrades recentTrades(final InstrumentInfo instrument) {
         return isStale(false)
                 ? new RecentTrades(List.of(), RecentTrades.UNKNOWN)
                 : market(instrument).trades().recent();
@@ -157,7 +157,7 @@ public final class MarketHub {
      *
      * @return the instrument sequence up to which trades may be missing, or 0 if none are.
      */
-    public long lastUnknownTrade(final Instrument instrument, final int count) {
+    public long lastUnknownTrade(final InstrumentInfo instrument, final int count) {
         final LiveMarket market = market(instrument);
         return market.isKnown()
                 ? market.trades().lastUnknown(count, market.book().sequence())
@@ -165,7 +165,7 @@ public final class MarketHub {
     }
 
     /** Adds older trades, newest first. The list must hold all of them, or as many as a market retains. */
-    public void addPastTrades(final Instrument instrument, final List<FeedMessage.Trade> trades) {
+    public void addPastTrades(final InstrumentInfo instrument, final List<FeedMessage.Trade> trades) {
         market(instrument).trades().addPast(trades);
     }
 
@@ -175,12 +175,12 @@ public final class MarketHub {
     }
 
     /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if its book has not been received yet. */
-    public LiveMarket require(final Instrument instrument) {
+    public LiveMarket require(final InstrumentInfo instrument) {
         return require(instrument, LiveMarket::isKnown);
     }
 
     /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if it does not have the data that is needed. */
-    LiveMarket require(final Instrument instrument, final Predicate<LiveMarket> hasData) {
+    LiveMarket require(final InstrumentInfo instrument, final Predicate<LiveMarket> hasData) {
         final LiveMarket market = market(instrument);
         if (!hasData.test(market)) {
             throw ApiError.unavailable("MARKET_DATA_UNAVAILABLE", "no market data yet: try again in a moment");
@@ -188,7 +188,7 @@ public final class MarketHub {
         return market;
     }
 
-    LiveMarket market(final Instrument instrument) {
+    LiveMarket market(final InstrumentInfo instrument) {
         return market(instrument.instrumentId()).named(instrument.symbol());
     }
 }

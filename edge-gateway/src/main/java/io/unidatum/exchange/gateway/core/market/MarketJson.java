@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ public final class MarketJson {
         json.put("symbol", market.symbol());
         json.set("bids", levels(bids));
         json.set("asks", levels(asks));
-        json.put("status", Instrument.name(market.book().status()));
+        json.put("status", InstrumentInfo.name(market.book().status()));
         json.put("time", time(market.book().timeNs()));
         return json;
     }
@@ -67,7 +67,7 @@ public final class MarketJson {
                     .add(Amounts.text(order.quantity()))
                     .add(Long.toString(order.id()));
         }
-        return Json.text(json.put("status", Instrument.name(change.status())).put("time", time(change.timeNs())));
+        return Json.text(json.put("status", InstrumentInfo.name(change.status())).put("time", time(change.timeNs())));
     }
 
     static String orderEvents(final LiveMarket market, final OrderUpdate update) {
@@ -81,7 +81,7 @@ public final class MarketJson {
                 .put("symbol", market.symbol());
         final ArrayNode events = json.putArray("events");
         update.events().forEach(event -> orderEvent(event, events.addObject()));
-        return Json.text(json.put("status", Instrument.name(update.status())).put("time", time(update.timeNs())));
+        return Json.text(json.put("status", InstrumentInfo.name(update.status())).put("time", time(update.timeNs())));
     }
 
     private static void orderEvent(final OrderEvent event, final ObjectNode json) {
@@ -136,7 +136,7 @@ public final class MarketJson {
         json.put("volume_24h", Amounts.text(ticker.volume()));
         json.put("quote_volume_24h", Amounts.text(ticker.quoteVolume()));
         json.put("trades_24h", ticker.tradeCount());
-        json.put("status", Instrument.name(ticker.status()));
+        json.put("status", InstrumentInfo.name(ticker.status()));
         json.put("sequence", ticker.sequence());
         json.put("time", time(ticker.timeNs()));
         return json;

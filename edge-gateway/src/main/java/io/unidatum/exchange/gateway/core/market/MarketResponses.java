@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ public final class MarketResponses {
     }
 
     /** Renders a book up to the given depth. */
-    public ObjectNode book(final Instrument instrument, final int depth) {
+    public ObjectNode book(final InstrumentInfo instrument, final int depth) {
         final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object();
         MarketJson.book(
@@ -29,7 +29,7 @@ public final class MarketResponses {
     }
 
     /** Renders the latest trades, newest first. */
-    public ObjectNode trades(final Instrument instrument, final int limit) {
+    public ObjectNode trades(final InstrumentInfo instrument, final int limit) {
         final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
         final ArrayNode list = json.putArray("trades");
@@ -39,27 +39,27 @@ public final class MarketResponses {
     }
 
     /** Renders the 24-hour ticker. */
-    public ObjectNode ticker(final Instrument instrument) {
+    public ObjectNode ticker(final InstrumentInfo instrument) {
         return mark(MarketJson.ticker(hub.require(instrument, LiveMarket::hasTicker), Json.object()), true);
     }
 
     /** Renders the tickers of several markets, omitting those without data. */
-    public ArrayNode tickers(final List<Instrument> instruments) {
+    public ArrayNode tickers(final List<InstrumentInfo> instruments) {
         return known(
                 instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
     }
 
     /** Renders the best bid and ask of several markets, omitting those without data. */
-    public ArrayNode bestPrices(final List<Instrument> instruments) {
+    public ArrayNode bestPrices(final List<InstrumentInfo> instruments) {
         return known(instruments, LiveMarket::isKnown, market -> mark(MarketJson.bestPrices(market), false));
     }
 
     private ArrayNode known(
-            final List<Instrument> instruments,
+            final List<InstrumentInfo> instruments,
             final Predicate<LiveMarket> hasData,
             final Function<LiveMarket, ObjectNode> toJson) {
         final ArrayNode list = Json.array();
-        for (final Instrument instrument : instruments) {
+        for (final InstrumentInfo instrument : instruments) {
             final LiveMarket market = hub.market(instrument);
             if (hasData.test(market)) {
                 list.add(toJson.apply(market));
@@ -69,10 +69,10 @@ public final class MarketResponses {
     }
 
     /** Renders the indicative auction result. Price and volume are null outside an auction. */
-    public ObjectNode auction(final Instrument instrument) {
+    public ObjectNode auction(final InstrumentInfo instrument) {
         final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
-        json.put("status", Instrument.name(market.book().status()));
+        json.put("status", InstrumentInfo.name(market.book().status()));
         json.put("until", instrument.statusUntilNs() == 0 ? null : Times.text(instrument.statusUntilNs()));
         if (market.book().status() == InstrumentStatus.AUCTION) {
             MarketJson.auction(

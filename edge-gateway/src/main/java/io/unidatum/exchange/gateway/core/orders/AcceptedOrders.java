@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpec;
@@ -46,7 +46,7 @@ record AcceptedOrders(InstrumentDirectory instruments) {
                 .sequence(result.lastSequence())
                 .updatedNs(result.time())
                 .build();
-        final Instrument market = instruments.find(spec.instrumentId());
+        final InstrumentInfo market = instruments.find(spec.instrumentId());
         return new OrderRecord(
                 orderId,
                 result.account(),

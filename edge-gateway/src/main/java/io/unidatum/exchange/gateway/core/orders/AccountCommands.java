@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.QuoteSummary;
@@ -153,7 +153,7 @@ public final class AccountCommands {
 
     /** Sets or disables market-maker protection in one instrument, and lifts any freeze. */
     public CompletableFuture<Protection> protect(
-            final CommandOrigin origin, final Instrument instrument, final ObjectNode terms) {
+            final CommandOrigin origin, final InstrumentInfo instrument, final ObjectNode terms) {
         final ProtectionView protection = AccountRequests.protection(origin.account(), instrument, terms);
         return send(EncodedCommand.protection(sender.header(origin, Access.TRADE, 1), protection), RejectTable::ofFirm)
                 .thenApply(receipt -> new Protection(
@@ -181,7 +181,7 @@ public final class AccountCommands {
     }
 
     private EncodedCommand.Header change(final long master, final CommandOrigin origin) {
-        if (changes.tryAdmit(master, 1) != Admission.ADMITTED) {
+        if (changes.tryAdmit(master, 1) != AdmissionResult.ADMITTED) {
             throw ApiError.rateLimited("too many changes of sub-accounts a second: slow down", 1);
         }
         return sender.header(origin, Access.TRADE, 1);

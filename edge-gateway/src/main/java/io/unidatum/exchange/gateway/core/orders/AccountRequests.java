@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.core.orders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.Side;
 
@@ -63,7 +63,7 @@ public final class AccountRequests {
     }
 
     /** Reads a market-maker protection. */
-    static ProtectionView protection(final long account, final Instrument instrument, final ObjectNode json) {
+    static ProtectionView protection(final long account, final InstrumentInfo instrument, final ObjectNode json) {
         if (!Fields.isGiven(json, "quantity")) {
             throw ApiError.missing("quantity");
         }

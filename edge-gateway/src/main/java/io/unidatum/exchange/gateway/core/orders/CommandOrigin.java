@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
  * @param time gives the command its deadline. It is the origin's creation unless set with {@link #at}.
  */
 public record CommandOrigin(
-        Caller caller, RequestId requestId, long connectionId, Source source, Turn turn, RequestTime time) {
+        Caller caller, GatewayRequestId requestId, long connectionId, Source source, Turn turn, RequestTime time) {
     /** The source of a command, which determines the limits that apply to its orders. */
     public enum Source {
         /** An HTTP request, which the {@link OrderBacklog} can refuse. */
@@ -30,16 +30,16 @@ public record CommandOrigin(
         COUNTED
     }
 
-    public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId, final Source source) {
+    public CommandOrigin(final Caller caller, final GatewayRequestId requestId, final long connectionId, final Source source) {
         this(caller, requestId, connectionId, source, Turn.NONE, RequestTime.now());
     }
 
     /** Creates the origin of an HTTP request. */
-    public CommandOrigin(final Caller caller, final RequestId requestId, final long connectionId) {
+    public CommandOrigin(final Caller caller, final GatewayRequestId requestId, final long connectionId) {
         this(caller, requestId, connectionId, Source.HTTP);
     }
 
-    public static CommandOrigin ofSession(final Caller caller, final RequestId requestId, final long connectionId) {
+    public static CommandOrigin ofSession(final Caller caller, final GatewayRequestId requestId, final long connectionId) {
         return new CommandOrigin(caller, requestId, connectionId, Source.SESSION);
     }
 

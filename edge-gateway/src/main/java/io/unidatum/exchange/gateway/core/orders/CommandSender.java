@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
-import io.unidatum.exchange.gateway.core.orders.CommandWindow.Slots;
+import io.unidatum.exchange.gateway.core.orders.WindowShares.Slots;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
@@ -31,7 +31,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Sends every write of every protocol to the cluster, which executes a {@link RequestId} once and replays its outcome
+ * Sends every write of every protocol to the cluster, which executes a {@link GatewayRequestId} once and replays its outcome
  * to retries. A write ends with an outcome, with an error confirming that it was not sent, or as IN_DOUBT. Thread safe.
  */
 public final class CommandSender {
@@ -40,7 +40,7 @@ public final class CommandSender {
 
     private final ClusterClient client;
     private final OrderAdmission admission;
-    private final CommandWindow window;
+    private final WindowShares window;
     private final long timeoutNs;
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
@@ -59,7 +59,7 @@ public final class CommandSender {
     public CommandSender(
             final ClusterClient client,
             final OrderAdmission admission,
-            final CommandWindow window,
+            final WindowShares window,
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
@@ -130,7 +130,7 @@ public final class CommandSender {
      */
     CompletableFuture<OrderVerdict> test(
             final Caller caller, final int orders, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
-        final CommandOrigin origin = new CommandOrigin(caller, RequestId.random(), 0, Source.TEST);
+        final CommandOrigin origin = new CommandOrigin(caller, GatewayRequestId.random(), 0, Source.TEST);
         final EncodedCommand.Header header = header(origin, Access.TRADE, orders);
         admit(header, OrderAdmission.NO_FINGERPRINT, null);
         final EncodedCommand command = encoding.apply(header);
@@ -154,7 +154,7 @@ public final class CommandSender {
 
     private void admit(final EncodedCommand.Header header, final long fingerprint, final DirectBuffer command) {
         final CommandOrigin origin = header.origin();
-        final Admission result = admission.admit(
+        final AdmissionResult result = admission.admit(
                 origin.caller(), header.access(), origin.source(), header.orders(), fingerprint, command, 0);
         admission.require(result, header.access());
     }
@@ -189,7 +189,7 @@ public final class CommandSender {
         } else if (count > 0) {
             final long account = commands.get(0).header().origin().account();
             final Slots slots = window.tryTake(account, count, reducesRisk, false);
-            if (offer(slots, message, 0, length, timeoutNs, outcomes, count) != Admission.ADMITTED) {
+            if (offer(slots, message, 0, length, timeoutNs, outcomes, count) != AdmissionResult.ADMITTED) {
                 failAll(results, windowFull());
             }
         }
@@ -210,7 +210,7 @@ public final class CommandSender {
      * @param listeners the first {@code count} elements receive the outcomes.
      * @param isPortFull whether the orders exceed their protocol's limit, and so need the reserve.
      */
-    public Admission send(
+    public AdmissionResult send(
             final Caller caller,
             final DirectBuffer commands,
             final int offset,
@@ -220,9 +220,9 @@ public final class CommandSender {
             final CommandListener[] listeners,
             final int count,
             final boolean isPortFull) {
-        final Admission admitted = admission.admit(
+        final AdmissionResult admitted = admission.admit(
                 caller, Access.TRADE, Source.BINARY, orders, OrderAdmission.NO_FINGERPRINT, commands, offset);
-        if (admitted != Admission.ADMITTED) {
+        if (admitted != AdmissionResult.ADMITTED) {
             return admitted;
         }
         final long leftNs = validUntilNs - client.clusterTimeNs();
@@ -239,7 +239,7 @@ public final class CommandSender {
     }
 
     /** Hands all of the commands to the cluster client, or none. */
-    private Admission offer(
+    private AdmissionResult offer(
             final Slots slots,
             final DirectBuffer commands,
             final int offset,
@@ -248,7 +248,7 @@ public final class CommandSender {
             final CommandListener[] listeners,
             final int count) {
         if (slots.kind() == Slots.Kind.REFUSED) {
-            return Admission.WINDOW_FULL;
+            return AdmissionResult.WINDOW_FULL;
         }
         final boolean isReserved = slots.kind() == Slots.Kind.RESERVED;
         final CommandListener[] own = isReserved ? ReservedListener.of(listeners, count, slots.release()) : listeners;
@@ -258,7 +258,7 @@ public final class CommandSender {
         for (int i = 0; i < count && !isSubmitted; i++) {
             slots.release().run();
         }
-        return isSubmitted ? Admission.ADMITTED : Admission.WINDOW_FULL;
+        return isSubmitted ? AdmissionResult.ADMITTED : AdmissionResult.WINDOW_FULL;
     }
 
     /** Returns the estimated cluster time, in ns. */
@@ -355,6 +355,6 @@ public final class CommandSender {
     }
 
     private ApiException windowFull() {
-        return admission.errorOf(Admission.WINDOW_FULL, Access.TRADE);
+        return admission.errorOf(AdmissionResult.WINDOW_FULL, Access.TRADE);
     }
 }

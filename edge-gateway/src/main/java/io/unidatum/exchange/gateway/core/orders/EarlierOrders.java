@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Looks up what earlier attempts of a {@link Placement} have placed. Results include everything that the cluster had
+ * Looks up what earlier attempts of a {@link PlacementRequest} have placed. Results include everything that the cluster had
  * done when the lookup began, and are empty if there is no such order. Thread safe.
  */
 public final class EarlierOrders {
@@ -28,12 +28,12 @@ public final class EarlierOrders {
     }
 
     /** Finds the orders with a request's client ids, however old. Fails with IN_DOUBT after several failed lookups. */
-    public CompletableFuture<List<OrderRecord>> find(final long account, final Placement placement) {
+    public CompletableFuture<List<OrderRecord>> find(final long account, final PlacementRequest placement) {
         return find(account, placement, 1);
     }
 
     private CompletableFuture<List<OrderRecord>> find(
-            final long account, final Placement placement, final int attempt) {
+            final long account, final PlacementRequest placement, final int attempt) {
         return findByLeg(account, placement, 0)
                 .exceptionallyCompose(failure -> attempt == MAX_LOOKUPS
                         ? CompletableFuture.failedFuture(failure)
@@ -49,7 +49,7 @@ public final class EarlierOrders {
      * leg.
      */
     private CompletableFuture<List<OrderRecord>> findByLeg(
-            final long account, final Placement placement, final int leg) {
+            final long account, final PlacementRequest placement, final int leg) {
         if (leg == placement.orders().size()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -66,7 +66,7 @@ public final class EarlierOrders {
      * Finds the newest order with the given id, and the rest of its list if the request is a list. A lookup that fails
      * is IN_DOUBT, because clients take any other error to mean that nothing was placed.
      */
-    CompletableFuture<List<OrderRecord>> newest(final long account, final Placement placement, final OrderRef name) {
+    CompletableFuture<List<OrderRecord>> newest(final long account, final PlacementRequest placement, final OrderRef name) {
         return finder.latest(account, name.orderId(), name.clientOrderId())
                 .thenCompose(order -> withList(placement, order))
                 .exceptionally(failure -> {
@@ -75,7 +75,7 @@ public final class EarlierOrders {
     }
 
     /** Finds orders matching the request that are open or were placed within the retry window. */
-    CompletableFuture<List<OrderRecord>> recent(final long account, final Placement placement) {
+    CompletableFuture<List<OrderRecord>> recent(final long account, final PlacementRequest placement) {
         if (placement.clientOrderId().isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -131,7 +131,7 @@ public final class EarlierOrders {
         return orders.stream().anyMatch(order -> order.isOpen() || order.createdNs() > sinceNs);
     }
 
-    private CompletableFuture<List<OrderRecord>> withList(final Placement placement, final OrderRecord order) {
+    private CompletableFuture<List<OrderRecord>> withList(final PlacementRequest placement, final OrderRecord order) {
         if (order == null) {
             return CompletableFuture.completedFuture(List.of());
         }

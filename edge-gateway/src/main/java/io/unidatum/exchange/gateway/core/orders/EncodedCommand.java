@@ -37,7 +37,7 @@ record EncodedCommand(MutableDirectBuffer buffer, int length, Header header) {
             CommandIdentity identity) {
         /** Returns the header of a batch entry, with a deterministically derived request id. */
         Header part(final int index) {
-            final RequestId id = origin.requestId().part(index);
+            final GatewayRequestId id = origin.requestId().part(index);
             return new Header(
                     new CommandOrigin(
                             origin.caller(), id, origin.connectionId(), origin.source(), origin.turn(), origin.time()),

@@ -90,7 +90,7 @@ public final class IdempotentOrders {
         return earlier;
     }
 
-    public Placement placement(final OrderSpec order) {
+    public PlacementRequest placement(final OrderSpec order) {
         return placement(order, entry::submitOrder);
     }
 
@@ -98,18 +98,18 @@ public final class IdempotentOrders {
      * Creates the placement of a single order, which is sent by {@code command}. For a sale by amount, the quantity is
      * computed before sending.
      */
-    public Placement placement(
+    public PlacementRequest placement(
             final OrderSpec order, final BiFunction<CommandOrigin, OrderSpec, CompletableFuture<Submission>> command) {
-        return new Placement(List.of(order), "", origin -> sales.sized(origin.account(), order)
+        return new PlacementRequest(List.of(order), "", origin -> sales.sized(origin.account(), order)
                 .thenCompose(sized -> command.apply(origin, sized)));
     }
 
-    public Placement placement(final OrderListRequest list) {
-        return new Placement(list.orders(), list.clientListId(), origin -> entry.submitList(origin, list));
+    public PlacementRequest placement(final OrderListRequest list) {
+        return new PlacementRequest(list.orders(), list.clientListId(), origin -> entry.submitList(origin, list));
     }
 
     /** Places orders under a request id that cannot be reused within the window. Fails if they are rejected. */
-    public CompletableFuture<Outcome> place(final CommandOrigin origin, final Placement placement) {
+    public CompletableFuture<Outcome> place(final CommandOrigin origin, final PlacementRequest placement) {
         return send(
                 origin,
                 placement,
@@ -128,7 +128,7 @@ public final class IdempotentOrders {
      * @param key the idempotency key, which is the same for each attempt. It is null if the client gave no id, in which
      *     case the signature identifies the request.
      */
-    public CompletableFuture<Outcome> place(final Request request, final String key, final Placement placement) {
+    public CompletableFuture<Outcome> place(final Request request, final String key, final PlacementRequest placement) {
         return key == null
                 ? place(request.origin(null), placement)
                 : attempt(new Retry(request, key, placement, false), key, 0);
@@ -137,13 +137,13 @@ public final class IdempotentOrders {
     /** Cancels an order and places another in one command, under the same rule as {@link #place}. */
     public CompletableFuture<Outcome> replace(
             final Request request, final String key, final Cancellation old, final OrderSpec order) {
-        final Placement placement = placement(order, (origin, sized) -> entry.submitReplacement(origin, old, sized));
+        final PlacementRequest placement = placement(order, (origin, sized) -> entry.submitReplacement(origin, old, sized));
         return key == null
                 ? place(request.origin(null), placement)
                 : attempt(new Retry(request, key, placement, true), key, 0);
     }
 
-    private record Retry(Request request, String firstKey, Placement placement, boolean replaces) {
+    private record Retry(Request request, String firstKey, PlacementRequest placement, boolean replaces) {
         /** Returns the idempotency key for a request that reuses the client order id of the given closed order. */
         String keyAfter(final OrderRecord previous) {
             return firstKey + '#' + previous.orderId();
@@ -195,7 +195,7 @@ public final class IdempotentOrders {
      * newest orders with that id determine whether this is a retry or a new request.
      */
     private CompletableFuture<Outcome> afterEnd(final Retry retry) {
-        final Placement placement = retry.placement();
+        final PlacementRequest placement = retry.placement();
         return accepted(retry.request().caller().account(), placement, OrderRef.of(placement.clientOrderId()))
                 .thenCompose(newest -> isEffectOf(retry, newest)
                         .thenCompose(isRepeated -> isRepeated
@@ -205,7 +205,7 @@ public final class IdempotentOrders {
 
     /** Whether these orders are open or have traded, and an earlier attempt of the request placed them. */
     private CompletableFuture<Boolean> isEffectOf(final Retry retry, final List<OrderRecord> orders) {
-        final Placement placement = retry.placement();
+        final PlacementRequest placement = retry.placement();
         if (!hasEffect(orders)) {
             return CompletableFuture.completedFuture(false);
         }
@@ -266,7 +266,7 @@ public final class IdempotentOrders {
 
     /** Finds orders that the cluster is known to have accepted. */
     private CompletableFuture<List<OrderRecord>> accepted(
-            final long account, final Placement placement, final OrderRef name) {
+            final long account, final PlacementRequest placement, final OrderRef name) {
         return earlier.newest(account, placement, name).thenApply(found -> {
             if (found.isEmpty()) {
                 throw CommandSender.inDoubt(placement.clientOrderId());
@@ -277,7 +277,7 @@ public final class IdempotentOrders {
 
     private CompletableFuture<Outcome> send(
             final CommandOrigin origin,
-            final Placement placement,
+            final PlacementRequest placement,
             final Function<Submission, CompletableFuture<Outcome>> onReplay) {
         return Failures.attempt(() -> placement.command().apply(origin))
                 .thenCompose(sent -> sent.receipt().replayed() ? onReplay.apply(sent) : outcomeOf(sent))
@@ -301,7 +301,7 @@ public final class IdempotentOrders {
      * compute a different quantity that the cluster treats as a different order.
      */
     private CompletableFuture<Outcome> soldBefore(
-            final long account, final Placement placement, final Throwable failure) {
+            final long account, final PlacementRequest placement, final Throwable failure) {
         final boolean isRemembered = Failures.hasCode(failure, RejectReason.REQUEST_ID_REUSED.name());
         if (!isRemembered
                 && !Failures.hasCode(failure, RejectReason.NO_LIQUIDITY.name())
@@ -354,7 +354,7 @@ public final class IdempotentOrders {
         return stopPrice != 0 && OrderPreview.hasReached(order, stopPrice, instruments.lastPrice(order.instrumentId()));
     }
 
-    private CompletableFuture<Outcome> requireAcceptedInTime(final Request request, final Placement placement) {
+    private CompletableFuture<Outcome> requireAcceptedInTime(final Request request, final PlacementRequest placement) {
         return earlier.recent(request.caller().account(), placement).handle((found, failure) -> {
             if (failure != null) {
                 throw CommandSender.inDoubt(placement.clientOrderId());

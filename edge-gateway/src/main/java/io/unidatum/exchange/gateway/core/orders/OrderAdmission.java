@@ -59,7 +59,7 @@ public final class OrderAdmission {
      * @param fingerprint identifies the request ids of these orders.
      * @param command holds the first command at the offset, or is null if orders are charged in advance.
      */
-    Admission admit(
+    AdmissionResult admit(
             final Caller caller,
             final Access access,
             final Source source,
@@ -69,34 +69,34 @@ public final class OrderAdmission {
             final int offset) {
         final long account = caller.account();
         if (!access.isGrantedTo(caller)) {
-            return Admission.NOT_PERMITTED;
+            return AdmissionResult.NOT_PERMITTED;
         }
         // The key may have been revoked, which must not keep its owner from cancelling.
         final boolean addsRisk = access == Access.TRADE || access == Access.WITHDRAW;
         if (addsRisk && source != Source.BINARY && caller.isSigned() && !keys.isComplete()) {
-            return Admission.STARTING;
+            return AdmissionResult.STARTING;
         }
         if (orders == 0) {
             return command == null || commandLimits.tryAdmit(account, command, offset)
-                    ? Admission.ADMITTED
-                    : Admission.KIND_RATE_LIMITED;
+                    ? AdmissionResult.ADMITTED
+                    : AdmissionResult.KIND_RATE_LIMITED;
         }
         if (access == Access.TRADE && isExcess(account, source, orders, fingerprint)) {
-            return Admission.OVERLOADED;
+            return AdmissionResult.OVERLOADED;
         }
         if (access == Access.TRADE && hasBacklog(source) && backlog.isFull()) {
             allowance.charge(account);
         }
 
-        final Admission rate = chargeRate(account, access, source, orders);
+        final AdmissionResult rate = chargeRate(account, access, source, orders);
         if (fingerprint == NO_FINGERPRINT) {
             return rate;
         }
-        if (rate == Admission.ADMITTED) {
+        if (rate == AdmissionResult.ADMITTED) {
             recent.add(fingerprint);
             return rate;
         }
-        return recent.tryRetry(fingerprint) ? Admission.ADMITTED : rate;
+        return recent.tryRetry(fingerprint) ? AdmissionResult.ADMITTED : rate;
     }
 
     /** Whether an order would be refused with {@link #OVERLOAD}. This lets a server shed it before it is parsed. */
@@ -104,18 +104,18 @@ public final class OrderAdmission {
         return isExcess(origin.account(), origin.source(), 1, origin.requestId().fingerprint());
     }
 
-    boolean hasAdmitted(final RequestId requestId) {
+    boolean hasAdmitted(final GatewayRequestId requestId) {
         return recent.contains(requestId.fingerprint());
     }
 
     /** Throws the error for any result but ADMITTED. */
-    void require(final Admission result, final Access access) {
-        if (result != Admission.ADMITTED) {
+    void require(final AdmissionResult result, final Access access) {
+        if (result != AdmissionResult.ADMITTED) {
             throw errorOf(result, access);
         }
     }
 
-    ApiException errorOf(final Admission refusal, final Access access) {
+    ApiException errorOf(final AdmissionResult refusal, final Access access) {
         return switch (refusal) {
             case NOT_PERMITTED -> access.refusal();
             case STARTING ->
@@ -155,12 +155,12 @@ public final class OrderAdmission {
         return source == Source.HTTP || source == Source.TEST;
     }
 
-    private Admission chargeRate(final long account, final Access access, final Source source, final int orders) {
-        final Admission rate = source == Source.COUNTED
-                ? Admission.ADMITTED
+    private AdmissionResult chargeRate(final long account, final Access access, final Source source, final int orders) {
+        final AdmissionResult rate = source == Source.COUNTED
+                ? AdmissionResult.ADMITTED
                 : (source == Source.TEST ? testLimit : rateLimit).tryAdmit(account, orders);
-        return rate == Admission.ADMITTED && access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(account)
-                ? Admission.WITHDRAWALS_RATE_LIMITED
+        return rate == AdmissionResult.ADMITTED && access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(account)
+                ? AdmissionResult.WITHDRAWALS_RATE_LIMITED
                 : rate;
     }
 }

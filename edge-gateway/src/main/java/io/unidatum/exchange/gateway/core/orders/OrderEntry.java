@@ -9,8 +9,8 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.OrderSpec;
@@ -138,7 +138,7 @@ public final class OrderEntry {
 
     /** Cancels an open order. Fails without effect if the order belongs to another instrument. */
     public CompletableFuture<PlacedOrder> cancel(
-            final CommandOrigin origin, final OrderRef target, final Instrument instrument) {
+            final CommandOrigin origin, final OrderRef target, final InstrumentInfo instrument) {
         final Supplier<CompletableFuture<Void>> check = () -> checkMarket(origin.account(), target, instrument);
         return check.get()
                 // Earlier requests that are still in flight may have given the client order id to another order.
@@ -150,7 +150,7 @@ public final class OrderEntry {
 
     /** Looks up an order that is to be cancelled, and fails if it belongs to another instrument. */
     private CompletableFuture<Void> checkMarket(
-            final long account, final OrderRef target, final Instrument instrument) {
+            final long account, final OrderRef target, final InstrumentInfo instrument) {
         return readModel
                 .orderNow(account, target.orderId(), target.clientOrderId())
                 .exceptionally(failure -> null)
@@ -162,7 +162,7 @@ public final class OrderEntry {
      *
      * @param found null if the read model does not have the order yet, which is then cancelled without this check.
      */
-    public static void requireMarket(final OrderRecord found, final Instrument instrument) {
+    public static void requireMarket(final OrderRecord found, final InstrumentInfo instrument) {
         if (found != null && found.isOpen() && !found.symbol().equals(instrument.symbol())) {
             throw ApiError.notFound(
                     RejectReason.UNKNOWN_ORDER.name(),
@@ -257,14 +257,14 @@ public final class OrderEntry {
 
     /** As {@link #reserve}, but returns false if the rate limit is used up or the gateway is overloaded. */
     public boolean tryReserve(final Caller caller) {
-        final Admission result = admitInAdvance(caller, Source.HTTP);
-        if (result == Admission.NOT_PERMITTED || result == Admission.STARTING) {
+        final AdmissionResult result = admitInAdvance(caller, Source.HTTP);
+        if (result == AdmissionResult.NOT_PERMITTED || result == AdmissionResult.STARTING) {
             throw admission.errorOf(result, Access.TRADE);
         }
-        return result == Admission.ADMITTED;
+        return result == AdmissionResult.ADMITTED;
     }
 
-    private Admission admitInAdvance(final Caller caller, final Source source) {
+    private AdmissionResult admitInAdvance(final Caller caller, final Source source) {
         return admission.admit(caller, Access.TRADE, source, 1, OrderAdmission.NO_FINGERPRINT, null, 0);
     }
 

@@ -5,8 +5,8 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.api.RejectTable;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTermRules.Term;
@@ -77,7 +77,7 @@ public final class OrderParser {
      *
      * @throws ApiException UNKNOWN_SYMBOL if there is none.
      */
-    public Instrument instrument(final String symbol) {
+    public InstrumentInfo instrument(final String symbol) {
         return instruments.require(symbol);
     }
 

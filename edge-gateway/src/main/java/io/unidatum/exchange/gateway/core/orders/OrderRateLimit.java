@@ -46,14 +46,14 @@ public final class OrderRateLimit {
     }
 
     /** Charges a group of orders, unless that exceeds a limit. Refused orders may still be charged to their firm. */
-    Admission tryAdmit(final long account, final int orders) {
+    AdmissionResult tryAdmit(final long account, final int orders) {
         if (orders > accountLimit()) {
-            return Admission.BATCH_TOO_LARGE;
+            return AdmissionResult.BATCH_TOO_LARGE;
         }
         if (perAccountPerSecond > 0 && !own(account).tryConsume(orders)) {
-            return Admission.FIRM_RATE_LIMITED;
+            return AdmissionResult.FIRM_RATE_LIMITED;
         }
-        return all.tryConsume(orders) ? Admission.ADMITTED : Admission.GATEWAY_RATE_LIMITED;
+        return all.tryConsume(orders) ? AdmissionResult.ADMITTED : AdmissionResult.GATEWAY_RATE_LIMITED;
     }
 
     /** A limit in orders per second, and its remaining capacity. */

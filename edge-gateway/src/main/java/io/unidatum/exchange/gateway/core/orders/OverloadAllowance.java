@@ -1,13 +1,13 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import io.unidatum.exchange.gateway.core.share.Reserve;
+import io.unidatum.exchange.gateway.core.share.SlotReserve;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 /**
  * The few order requests a second that a gateway admits although its {@link OrderBacklog} is full. They are shared out
- * as a {@link Reserve}, so a firm that floods the gateway cannot get the others' occasional orders refused.
+ * as a {@link SlotReserve}, so a firm that floods the gateway cannot get the others' occasional orders refused.
  * Thread safe.
  */
 final class OverloadAllowance {
@@ -16,14 +16,14 @@ final class OverloadAllowance {
     private final int requestsPerSecond;
     private final LongUnaryOperator firmOf;
     private final NanoClock clock;
-    private Reserve reserve;
+    private SlotReserve reserve;
     private long periodStartNs;
 
     OverloadAllowance(final int requestsPerSecond, final LongUnaryOperator firmOf, final NanoClock clock) {
         this.requestsPerSecond = requestsPerSecond;
         this.firmOf = firmOf;
         this.clock = clock;
-        this.reserve = new Reserve(requestsPerSecond, firmOf);
+        this.reserve = new SlotReserve(requestsPerSecond, firmOf);
         this.periodStartNs = clock.nanoTime();
     }
 
@@ -37,10 +37,10 @@ final class OverloadAllowance {
         current().tryTake(account, 1);
     }
 
-    private synchronized Reserve current() {
+    private synchronized SlotReserve current() {
         final long nowNs = clock.nanoTime();
         if (nowNs - periodStartNs >= PERIOD_NS) {
-            reserve = new Reserve(requestsPerSecond, firmOf);
+            reserve = new SlotReserve(requestsPerSecond, firmOf);
             periodStartNs = nowNs;
         }
         return reserve;

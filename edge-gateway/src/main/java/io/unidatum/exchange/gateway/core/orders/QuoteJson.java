@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -19,7 +19,7 @@ public final class QuoteJson {
 
     /** Renders the open quotes in an instrument. */
     public static ObjectNode of(
-            final long account, final Instrument instrument, final List<OrderRecord> open, final long sequence) {
+            final long account, final InstrumentInfo instrument, final List<OrderRecord> open, final long sequence) {
         final ObjectNode json = Json.ofAccount(account).put("symbol", instrument.symbol());
         final ArrayNode bids = json.putArray("bids");
         final ArrayNode asks = json.putArray("asks");

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class QuoteParser {
      * @return the quote, with bids and asks interleaved in the order given.
      * @throws io.unidatum.exchange.gateway.api.ApiException with a code such as INVALID_QUOTE if it cannot be read.
      */
-    public static QuoteRequest parse(final Instrument instrument, final ObjectNode json) {
+    public static QuoteRequest parse(final InstrumentInfo instrument, final ObjectNode json) {
         BodyFields.QUOTE.rejectUnknown(json);
         final List<QuoteRequest.Level> bids = levels(json, "bids", Side.BUY);
         final List<QuoteRequest.Level> asks = levels(json, "asks", Side.SELL);

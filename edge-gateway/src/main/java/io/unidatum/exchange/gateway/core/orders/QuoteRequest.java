@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param levels the levels in order of importance; an empty list withdraws all quotes.
  */
 public record QuoteRequest(
-        Instrument instrument,
+        InstrumentInfo instrument,
         boolean postOnly,
         boolean reportLevels,
         boolean skipCrossing,
@@ -27,7 +27,7 @@ public record QuoteRequest(
     public static final int MAX_LEVELS = CommandRules.MAX_QUOTES;
 
     /** Returns a mass quote without levels. */
-    public static QuoteRequest withdrawal(final Instrument instrument) {
+    public static QuoteRequest withdrawal(final InstrumentInfo instrument) {
         return new QuoteRequest(instrument, false, false, false, SelfTradePrevention.NULL_VAL, List.of());
     }
 

@@ -21,7 +21,7 @@ final class RecentRequestIds {
     }
 
     /** Records a use of an id, which is a hash or random, and returns whether it may have had one in the window. */
-    boolean use(final RequestId id) {
+    boolean use(final GatewayRequestId id) {
         final int now = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
         return usedUntil.getAndSet((int) id.low() & SLOTS - 1, now + windowSeconds + 1) > now;
     }

@@ -6,7 +6,7 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import java.util.Arrays;
 
-/** The listener of a command in a reserve of the {@link CommandWindow}. It frees the slot when the command ends. */
+/** The listener of a command in a reserve of the {@link WindowShares}. It frees the slot when the command ends. */
 record ReservedListener(CommandListener listener, Runnable release) implements CommandListener {
     /** Wraps the first {@code count} listeners. */
     static CommandListener[] of(final CommandListener[] listeners, final int count, final Runnable release) {

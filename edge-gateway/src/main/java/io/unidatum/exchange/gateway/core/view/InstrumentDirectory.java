@@ -24,14 +24,14 @@ public final class InstrumentDirectory {
     private volatile BooleanSupplier isComplete = () -> true;
     private volatile Contents contents = new Contents(
             List.of(), List.of(), Map.of(), Map.of(), new Int2ObjectHashMap<>(), new Int2ObjectHashMap<>());
-    private volatile Map<Integer, Asset> assets = Map.of();
+    private volatile Map<Integer, AssetInfo> assets = Map.of();
 
     private record Contents(
-            List<Instrument> all,
-            List<Instrument> withDelisted,
-            Map<String, Instrument> byName,
-            Map<String, List<Instrument>> byJoinedName,
-            Int2ObjectHashMap<Instrument> byId,
+            List<InstrumentInfo> all,
+            List<InstrumentInfo> withDelisted,
+            Map<String, InstrumentInfo> byName,
+            Map<String, List<InstrumentInfo>> byJoinedName,
+            Int2ObjectHashMap<InstrumentInfo> byId,
             Int2ObjectHashMap<AtomicLong> lastPrices) {}
 
     /**
@@ -43,11 +43,11 @@ public final class InstrumentDirectory {
     }
 
     /** Replaces all instruments, preserving their last prices. */
-    public void replace(final Collection<Instrument> instruments) {
-        final Map<String, Instrument> byName = new HashMap<>();
-        final Int2ObjectHashMap<Instrument> byId = new Int2ObjectHashMap<>();
+    public void replace(final Collection<InstrumentInfo> instruments) {
+        final Map<String, InstrumentInfo> byName = new HashMap<>();
+        final Int2ObjectHashMap<InstrumentInfo> byId = new Int2ObjectHashMap<>();
         final Int2ObjectHashMap<AtomicLong> lastPrices = new Int2ObjectHashMap<>();
-        for (final Instrument instrument : instruments) {
+        for (final InstrumentInfo instrument : instruments) {
             byName.put(instrument.symbol(), instrument);
             byName.put(instrument.symbol().replace('/', '-'), instrument);
             byName.put(instrument.symbol().replace('/', '_'), instrument);
@@ -55,27 +55,27 @@ public final class InstrumentDirectory {
             final AtomicLong lastPrice = contents.lastPrices().get(instrument.instrumentId());
             lastPrices.put(instrument.instrumentId(), lastPrice == null ? new AtomicLong() : lastPrice);
         }
-        final Map<String, List<Instrument>> byJoinedName =
+        final Map<String, List<InstrumentInfo>> byJoinedName =
                 instruments.stream().collect(Collectors.groupingBy(one -> one.base() + one.quote()));
         byJoinedName.forEach((name, namesakes) -> {
             if (namesakes.size() == 1) {
                 byName.put(name, namesakes.get(0));
             }
         });
-        final List<Instrument> shown =
+        final List<InstrumentInfo> shown =
                 instruments.stream().filter(one -> !one.isDelisted()).toList();
         contents = new Contents(shown, List.copyOf(instruments), byName, byJoinedName, byId, lastPrices);
     }
 
     /** Replaces all assets. Call it before replacing instruments that trade a new one. */
-    public void replaceAssets(final Collection<Asset> all) {
-        final Map<Integer, Asset> byId = new TreeMap<>();
+    public void replaceAssets(final Collection<AssetInfo> all) {
+        final Map<Integer, AssetInfo> byId = new TreeMap<>();
         all.forEach(asset -> byId.put(asset.assetId(), asset));
         assets = Collections.unmodifiableMap(byId);
     }
 
     /** The assets, in order of id. The same map is returned until one changes. */
-    public Map<Integer, Asset> assets() {
+    public Map<Integer, AssetInfo> assets() {
         return assets;
     }
 
@@ -91,22 +91,22 @@ public final class InstrumentDirectory {
     }
 
     /** Every instrument that has ever been created, in order of id. The same list is returned until one changes. */
-    public List<Instrument> withDelisted() {
+    public List<InstrumentInfo> withDelisted() {
         return contents.withDelisted();
     }
 
     /** The announced and listed instruments, in order of id. */
-    public List<Instrument> all() {
+    public List<InstrumentInfo> all() {
         return contents.all();
     }
 
     /** The symbols of the announced and listed instruments, in order of id. */
     public List<String> symbols() {
-        return contents.all().stream().map(Instrument::symbol).toList();
+        return contents.all().stream().map(InstrumentInfo::symbol).toList();
     }
 
     /** Returns the instrument, or null if it does not exist. */
-    public Instrument find(final int instrumentId) {
+    public InstrumentInfo find(final int instrumentId) {
         return contents.byId().get(instrumentId);
     }
 
@@ -114,17 +114,17 @@ public final class InstrumentDirectory {
      * Looks up {@code DEC/USD}, {@code DEC-USD}, {@code DEC_USD} or {@code DECUSD}, ignoring case. Returns null if
      * unknown or {@linkplain #ambiguity ambiguous}.
      */
-    public Instrument find(final String text) {
+    public InstrumentInfo find(final String text) {
         return text.length() > MAX_SYMBOL_LENGTH ? null : contents.byName().get(text.toUpperCase(Locale.ROOT));
     }
 
     /** Explains that a name without a separator could mean several instruments, or returns null if it could not. */
     public String ambiguity(final String text) {
-        final List<Instrument> namesakes = contents.byJoinedName().get(text.toUpperCase(Locale.ROOT));
+        final List<InstrumentInfo> namesakes = contents.byJoinedName().get(text.toUpperCase(Locale.ROOT));
         return namesakes == null || namesakes.size() == 1
                 ? null
                 : text + " is the name of several markets: write "
-                        + namesakes.stream().map(Instrument::compactSymbol).collect(Collectors.joining(" or "));
+                        + namesakes.stream().map(InstrumentInfo::compactSymbol).collect(Collectors.joining(" or "));
     }
 
     /**
@@ -134,8 +134,8 @@ public final class InstrumentDirectory {
      * @throws io.unidatum.exchange.gateway.api.ApiException UNKNOWN_SYMBOL if it does not exist, AMBIGUOUS_SYMBOL if
      *     several have the name, or STARTING while the instruments are loading.
      */
-    public Instrument require(final String text) {
-        final Instrument instrument = find(text);
+    public InstrumentInfo require(final String text) {
+        final InstrumentInfo instrument = find(text);
         if (instrument != null) {
             return instrument;
         }
@@ -158,7 +158,7 @@ public final class InstrumentDirectory {
     }
 
     /** Returns the named instrument, which must exist, or {@link #all()} if the text is null. */
-    public List<Instrument> oneOrAll(final String text) {
+    public List<InstrumentInfo> oneOrAll(final String text) {
         return text == null ? all() : List.of(require(text));
     }
 }

@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.history.ArchivedPeriods;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.util.List;
 import java.util.UUID;
@@ -49,7 +49,7 @@ public final class Webhooks {
      */
     public CompletableFuture<ObjectNode> register(
             final Caller caller,
-            final RequestId request,
+            final GatewayRequestId request,
             final String url,
             final List<String> events,
             final long fromSequence) {

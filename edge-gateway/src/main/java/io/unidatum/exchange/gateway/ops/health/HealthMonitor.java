@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.ops.health;
 import io.unidatum.exchange.client.ClusterClientStatus;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Components;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth.Condition;
@@ -60,7 +60,7 @@ public final class HealthMonitor {
             Supplier<ClusterClientStatus> cluster,
             Supplier<ReadModelStatus> readModel,
             Supplier<MarketHub.Status> feed,
-            Supplier<List<Instrument>> instruments,
+            Supplier<List<InstrumentInfo>> instruments,
             IntSupplier restConnections,
             IntSupplier webSocketConnections,
             IntSupplier binarySessions,
@@ -166,7 +166,7 @@ public final class HealthMonitor {
 
     private NotReadyReason notReadyReason(final boolean connected) {
         final ReadModelStatus view = sources.readModel().get();
-        final List<Instrument> instruments = sources.instruments().get();
+        final List<InstrumentInfo> instruments = sources.instruments().get();
         if (sources.stopping().getAsBoolean()) {
             return NotReadyReason.STOPPING;
         }
@@ -190,10 +190,10 @@ public final class HealthMonitor {
         if (nodes.stream().anyMatch(node -> node.result().reports(HealthMonitor::suspendsOrderEntry))) {
             return NotReadyReason.DISKS_FULL;
         }
-        if (instruments.stream().noneMatch(Instrument::isListed)) {
+        if (instruments.stream().noneMatch(InstrumentInfo::isListed)) {
             return NotReadyReason.NO_MARKET_LISTED;
         }
-        return instruments.stream().map(Instrument::status).allMatch(HALTED::contains)
+        return instruments.stream().map(InstrumentInfo::status).allMatch(HALTED::contains)
                 ? NotReadyReason.MARKETS_HALTED
                 : NotReadyReason.NONE;
     }

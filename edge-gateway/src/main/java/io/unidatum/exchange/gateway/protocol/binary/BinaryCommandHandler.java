@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
-import io.unidatum.exchange.gateway.core.orders.Admission;
+import io.unidatum.exchange.gateway.core.orders.AdmissionResult;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.LevelResults;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
@@ -279,7 +279,7 @@ final class BinaryCommandHandler {
             }
             position += isBatch ? CommandGate.innerLength(buffer, position) : 0;
         }
-        final Admission admission = sender.send(
+        final AdmissionResult admission = sender.send(
                 session.caller,
                 buffer,
                 first,
@@ -289,7 +289,7 @@ final class BinaryCommandHandler {
                 taken,
                 count,
                 isPortFull);
-        if (admission == Admission.ADMITTED) {
+        if (admission == AdmissionResult.ADMITTED) {
             session.inFlight += count;
             return RejectCode.NULL_VAL;
         }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.binary;
 
 import io.unidatum.exchange.gateway.core.Core;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -72,7 +72,7 @@ final class BinaryQueries {
         final ReferenceData now = ReferenceData.of(core.instruments());
         final MessageEncoder messages = server.messages();
         now.assetsChangedSince(known).forEach(asset -> session.sendEncoded(messages.asset(asset)));
-        for (final Instrument market : now.marketsChangedSince(known)) {
+        for (final InstrumentInfo market : now.marketsChangedSince(known)) {
             session.sendEncoded(messages.asset(now.assets().get(market.baseAsset())));
             session.sendEncoded(messages.asset(now.assets().get(market.quoteAsset())));
             session.sendEncoded(messages.market(market));

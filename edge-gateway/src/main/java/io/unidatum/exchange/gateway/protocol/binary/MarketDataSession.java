@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.MarketSbe;
 import io.unidatum.exchange.gateway.core.market.Subscription;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.sbe.publicdata.DataChannel;
 import io.unidatum.exchange.sbe.publicdata.SubscriptionResult;
@@ -110,7 +110,7 @@ final class MarketDataSession implements MarketListener {
         if (channel == null) {
             return SubscriptionResult.UNKNOWN_CHANNEL;
         }
-        final Instrument instrument;
+        final InstrumentInfo instrument;
         try {
             instrument = parts.instruments().require(request.symbol());
         } catch (final ApiException ex) {

@@ -8,9 +8,9 @@ import io.unidatum.exchange.client.view.ProtectionView;
 import io.unidatum.exchange.client.view.TransferView;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.LevelResults;
-import io.unidatum.exchange.gateway.core.view.Asset;
+import io.unidatum.exchange.gateway.core.view.AssetInfo;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
@@ -291,7 +291,7 @@ final class MessageEncoder {
         return framed(queryResult.encodedLength());
     }
 
-    int asset(final Asset described) {
+    int asset(final AssetInfo described) {
         asset.wrapAndApplyHeader(buffer, MESSAGE, header)
                 .assetId(described.assetId())
                 .name(described.name())
@@ -301,7 +301,7 @@ final class MessageEncoder {
         return framed(asset.encodedLength());
     }
 
-    int market(final Instrument instrument) {
+    int market(final InstrumentInfo instrument) {
         market.wrapAndApplyHeader(buffer, MESSAGE, header)
                 .tickSize(instrument.tickSize())
                 .lotSize(instrument.lotSize())

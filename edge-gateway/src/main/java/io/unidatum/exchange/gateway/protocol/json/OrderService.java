@@ -26,7 +26,7 @@ import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -167,7 +167,7 @@ public final class OrderService {
 
     /** Replaces the quotes in the market that the field symbol names. */
     public CompletableFuture<Response> quote(final CommandOrigin origin, final ObjectNode json) {
-        final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
+        final InstrumentInfo instrument = parser.instrument(Fields.requiredText(json, "symbol"));
         return quote(origin, QuoteParser.parse(instrument, json.retain(BodyFields.QUOTE.all())));
     }
 
@@ -183,7 +183,7 @@ public final class OrderService {
     /** Sets market-maker protection in one market. */
     public CompletableFuture<Response> protect(final CommandOrigin origin, final ObjectNode json) {
         BodyFields.PROTECTION.rejectUnknown(json);
-        final Instrument instrument = parser.instrument(Fields.requiredText(json, "symbol"));
+        final InstrumentInfo instrument = parser.instrument(Fields.requiredText(json, "symbol"));
         return commands.protect(origin, instrument, json)
                 .thenApply(protection -> new Response(
                         200,

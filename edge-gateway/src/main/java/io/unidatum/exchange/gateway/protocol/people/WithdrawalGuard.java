@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.orders.WithdrawalRequest;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record WithdrawalGuard(AccountsClient people) {
      */
     public CompletableFuture<Optional<Receipt>> check(
             final SessionTokens.Session session,
-            final RequestId id,
+            final GatewayRequestId id,
             final WithdrawalRequest withdrawal,
             final ObjectNode body) {
         if (session == null) {

@@ -14,12 +14,12 @@ import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
@@ -78,7 +78,7 @@ final class ApiRequest {
         this.notBeforeMs = notBeforeMs;
         this.query =
                 new QueryParameters(ctx.request().query() == null ? NO_QUERY : ctx.queryParams(), route.parameters());
-        this.idempotencyKey = RequestId.checkKey(header("Idempotency-Key"));
+        this.idempotencyKey = GatewayRequestId.checkKey(header("Idempotency-Key"));
         if (route.fields() == null && hasBody()) {
             if (ctx.request().getHeader("X-Signature") != null) {
                 // A third party may have added the body, so report a bad signature first.
@@ -96,7 +96,7 @@ final class ApiRequest {
     /** Authenticates and authorises the caller, and returns the origin for the request's command. */
     CommandOrigin origin(final Access access) {
         final Caller caller = access.require(caller());
-        final RequestId id = RequestId.of(caller, idempotencyKey);
+        final GatewayRequestId id = GatewayRequestId.of(caller, idempotencyKey);
         RequestTrace.onCommand(ctx, id);
         final ConnectionOrder order =
                 ClientChannel.of(ctx.request().connection()).order();
@@ -151,7 +151,7 @@ final class ApiRequest {
     }
 
     /** Returns the market named in the path. The symbol's slash need not be escaped. */
-    Instrument marketInPath(final InstrumentDirectory instruments) {
+    InstrumentInfo marketInPath(final InstrumentDirectory instruments) {
         final String symbol = ctx.pathParam("symbol");
         return instruments.require(symbol != null ? symbol : ctx.pathParam("base") + "/" + ctx.pathParam("quote"));
     }

@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -71,13 +71,13 @@ final class CoinGeckoEndpoints {
     }
 
     private CompletableFuture<Reply> orderBook(final ApiRequest request) {
-        final Instrument market = market(request);
+        final InstrumentInfo market = market(request);
         return data.book(market, ListingSiteData.levelsPerSide(request))
                 .thenApply(book -> Reply.ok(named(market).setAll(book)));
     }
 
     private CompletableFuture<Reply> trades(final ApiRequest request) {
-        final Instrument market = market(request);
+        final InstrumentInfo market = market(request);
         final List<String> types = types(request.query("type"));
         final long limit = request.number("limit", 0, 0, Long.MAX_VALUE);
         return candidates(market, request).thenApply(trades -> {
@@ -93,7 +93,7 @@ final class CoinGeckoEndpoints {
     }
 
     /** Returns the newest trades of the requested period, whose end includes its whole second or millisecond. */
-    private CompletableFuture<List<FeedMessage.Trade>> candidates(final Instrument market, final ApiRequest request) {
+    private CompletableFuture<List<FeedMessage.Trade>> candidates(final InstrumentInfo market, final ApiRequest request) {
         final long start = request.number("start_time", 0, 0, Long.MAX_VALUE);
         final long end = request.number("end_time", 0, 0, Long.MAX_VALUE - 1);
         if (start == 0 && end == 0) {
@@ -125,7 +125,7 @@ final class CoinGeckoEndpoints {
         return List.of(type);
     }
 
-    private Instrument market(final ApiRequest request) {
+    private InstrumentInfo market(final ApiRequest request) {
         final String pair = request.query(TICKER_ID);
         if (pair == null) {
             throw ApiError.badRequest("MISSING_FIELD", "name the market: ?ticker_id=BTC_USD");
@@ -133,7 +133,7 @@ final class CoinGeckoEndpoints {
         return ListingSiteData.requireListed(core.instruments().require(pair));
     }
 
-    private static ObjectNode named(final Instrument market) {
+    private static ObjectNode named(final InstrumentInfo market) {
         return Json.object().put(TICKER_ID, ListingSiteData.pair(market));
     }
 }

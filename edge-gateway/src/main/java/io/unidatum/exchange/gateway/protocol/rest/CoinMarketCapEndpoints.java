@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.FeeFacts;
 import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.vertx.core.http.HttpMethod;
@@ -142,7 +142,7 @@ final class CoinMarketCapEndpoints {
 
     /** Level 1 is the best bid and ask. Level 3 gets the price levels of level 2, which is all that the site needs. */
     private CompletableFuture<Reply> orderBook(final ApiRequest request) {
-        final Instrument market = market(request);
+        final InstrumentInfo market = market(request);
         final int levels = ListingSiteData.levelsPerSide(request);
         return data.book(market, request.number("level", 2, 1, 3) == 1 ? 1 : levels)
                 .thenApply(Reply::ok);
@@ -157,7 +157,7 @@ final class CoinMarketCapEndpoints {
         });
     }
 
-    private Instrument market(final ApiRequest request) {
+    private InstrumentInfo market(final ApiRequest request) {
         return ListingSiteData.requireListed(request.marketInPath(core.instruments()));
     }
 }

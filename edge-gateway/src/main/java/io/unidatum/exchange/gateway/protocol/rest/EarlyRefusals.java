@@ -16,9 +16,9 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.Credentials;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.unidatum.exchange.gateway.protocol.people.SessionCookie;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
@@ -97,11 +97,11 @@ final class EarlyRefusals {
     }
 
     private CommandOrigin origin(final MultiMap headers, final byte[] body, final SocketAddress peer) {
-        final String key = RequestId.checkKey(headers.get("Idempotency-Key"));
+        final String key = GatewayRequestId.checkKey(headers.get("Idempotency-Key"));
         final Credentials credentials =
                 SessionCookie.credentials(headers, null).from(ClientAddress.of(headers, peer, authenticator));
         final Caller caller = Access.TRADE.require(
                 RequestSignatures.authenticate(authenticator, credentials, HttpMethod.POST.name(), PATH, key, body));
-        return new CommandOrigin(caller, RequestId.of(caller, key), 0);
+        return new CommandOrigin(caller, GatewayRequestId.of(caller, key), 0);
     }
 }

@@ -10,7 +10,7 @@ import io.unidatum.exchange.gateway.core.history.LedgerEntry;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ record HistoryEndpoints(Core core) {
     private static final int DEFAULT_ROWS = 100;
 
     CompletableFuture<Reply> candles(final ApiRequest request) {
-        final Instrument instrument = core.instruments().require(request.symbol());
+        final InstrumentInfo instrument = core.instruments().require(request.symbol());
         final String given = request.query("interval");
         final CandleInterval interval = given == null ? CandleInterval.MINUTE : CandleInterval.require(given);
         final Period period = Period.of(request);
@@ -40,7 +40,7 @@ record HistoryEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> averagePrice(final ApiRequest request) {
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         return core.history()
                 .averagePrice(instrument)
                 .thenApply(price -> Reply.ok(Json.object()

@@ -9,7 +9,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.MarketResponses;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 record ListingSiteData(Core core) {
     /** A market and its ticker in the exchange's own format. */
-    record Ticker(Instrument market, JsonNode json) {
+    record Ticker(InstrumentInfo market, JsonNode json) {
         /** Returns a field of the ticker. Both sites require a decimal, so a price that does not exist is 0. */
         String decimal(final String field) {
             return json.hasNonNull(field) ? json.get(field).textValue() : "0";
@@ -34,12 +34,12 @@ record ListingSiteData(Core core) {
     }
 
     /** Returns a name such as {@code BTC_USD}, which is unambiguous because no asset's name has an underscore. */
-    static String pair(final Instrument market) {
+    static String pair(final InstrumentInfo market) {
         return market.base() + "_" + market.quote();
     }
 
     /** Returns the markets that have opened and are not delisted. */
-    List<Instrument> markets() {
+    List<InstrumentInfo> markets() {
         if (!core.readModel().hasCaughtUp()) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all markets yet: try again in a moment");
         }
@@ -49,7 +49,7 @@ record ListingSiteData(Core core) {
     }
 
     /** Returns the market if it is one of {@link #markets()}. */
-    static Instrument requireListed(final Instrument market) {
+    static InstrumentInfo requireListed(final InstrumentInfo market) {
         if (!isListed(market)) {
             throw ApiError.notFound("UNKNOWN_SYMBOL", pair(market) + " is not listed");
         }
@@ -58,7 +58,7 @@ record ListingSiteData(Core core) {
 
     /** Returns the tickers of all {@link #markets()}. A site would take a missing market for a delisted one. */
     CompletableFuture<List<Ticker>> tickers() {
-        final List<Instrument> markets = markets();
+        final List<InstrumentInfo> markets = markets();
         return query(true, responses -> markets.stream()
                 .map(market -> new Ticker(market, responses.ticker(market)))
                 .toList());
@@ -71,7 +71,7 @@ record ListingSiteData(Core core) {
     }
 
     /** Returns a book with the fields {@code timestamp}, {@code bids} and {@code asks}. */
-    CompletableFuture<ObjectNode> book(final Instrument market, final int levelsPerSide) {
+    CompletableFuture<ObjectNode> book(final InstrumentInfo market, final int levelsPerSide) {
         return query(false, responses -> responses.book(market, levelsPerSide)).thenApply(book -> {
             final Instant updated =
                     book.hasNonNull("time") ? Instant.parse(book.get("time").textValue()) : Instant.now();
@@ -80,7 +80,7 @@ record ListingSiteData(Core core) {
     }
 
     /** Returns up to {@link MarketHub#MAX_TRADES} of the latest trades from memory, newest first. */
-    CompletableFuture<List<FeedMessage.Trade>> latestTrades(final Instrument market) {
+    CompletableFuture<List<FeedMessage.Trade>> latestTrades(final InstrumentInfo market) {
         return core.history().completeLatest(market, MarketHub.MAX_TRADES).thenCompose(isComplete -> core.markets()
                 .query(market, live -> {
                     requireCurrent(false);
@@ -106,7 +106,7 @@ record ListingSiteData(Core core) {
         return trade.takerSide() == Side.BUY ? "buy" : "sell";
     }
 
-    private static boolean isListed(final Instrument market) {
+    private static boolean isListed(final InstrumentInfo market) {
         return market.listing().state() == ListingState.LISTED;
     }
 

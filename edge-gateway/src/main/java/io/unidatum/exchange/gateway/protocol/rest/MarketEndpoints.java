@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketJson;
 import io.unidatum.exchange.gateway.core.market.MarketResponses;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,22 +23,22 @@ record MarketEndpoints(Core core) {
     private static final int DEFAULT_PAST_TRADES = 100;
 
     CompletableFuture<Reply> symbols(final ApiRequest request) {
-        final List<Instrument> markets = request.flag("delisted")
+        final List<InstrumentInfo> markets = request.flag("delisted")
                 ? core.instruments().withDelisted()
                 : core.instruments().all();
-        final ObjectNode json = Json.object().set("symbols", Json.array(markets, Instrument::toJson));
+        final ObjectNode json = Json.object().set("symbols", Json.array(markets, InstrumentInfo::toJson));
         return CompletableFuture.completedFuture(Reply.ok(json));
     }
 
     CompletableFuture<Reply> orderBook(final ApiRequest request) {
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         final int depth = (int) request.number("depth", DEFAULT_DEPTH, 1, MAX_DEPTH);
         return query(responses -> responses.book(instrument, depth));
     }
 
     /** Serves recent trades from memory, and older ones from the history. */
     CompletableFuture<Reply> trades(final ApiRequest request) {
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         if (SpanParameters.isGiven(request) || request.number("limit", 0, 1, TradingHistory.MAX_ROWS) > MAX_TRADES) {
             final Span span = SpanParameters.of(request, DEFAULT_PAST_TRADES, TradingHistory.MAX_ROWS);
             return core.history()
@@ -63,7 +63,7 @@ record MarketEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> ticker(final ApiRequest request) {
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         return query(responses -> responses.ticker(instrument));
     }
 
@@ -74,12 +74,12 @@ record MarketEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> bestPrices(final ApiRequest request) {
-        final List<Instrument> requested = core.instruments().oneOrAll(request.query("symbol"));
+        final List<InstrumentInfo> requested = core.instruments().oneOrAll(request.query("symbol"));
         return query(responses -> Json.object().set("best_prices", responses.bestPrices(requested)));
     }
 
     CompletableFuture<Reply> auction(final ApiRequest request) {
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         return query(responses -> responses.auction(instrument));
     }
 

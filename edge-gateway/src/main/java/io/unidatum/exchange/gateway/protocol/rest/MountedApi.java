@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ public interface MountedApi {
      * @param notBeforeMs the time of a request that states none.
      */
     CompletableFuture<Reply> serve(
-            HttpServerRequest http, byte[] body, Turn turn, long notBeforeMs, Consumer<RequestId> onCommand);
+            HttpServerRequest http, byte[] body, Turn turn, long notBeforeMs, Consumer<GatewayRequestId> onCommand);
 
     Reply refusal(ApiError error);
 }

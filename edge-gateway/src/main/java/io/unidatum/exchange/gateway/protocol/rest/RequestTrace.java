@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.opentelemetry.api.common.Attributes;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.runtime.trace.TraceStep;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import io.vertx.ext.web.RoutingContext;
@@ -12,12 +12,12 @@ import io.vertx.ext.web.RoutingContext;
 record RequestTrace(Tracing tracing) {
     private static final String COMMAND_ID = "command_id";
 
-    static void onCommand(final RoutingContext ctx, final RequestId id) {
+    static void onCommand(final RoutingContext ctx, final GatewayRequestId id) {
         ctx.put(COMMAND_ID, id);
     }
 
     void onResponse(final RoutingContext ctx, final long startNs) {
-        final RequestId id = ctx.get(COMMAND_ID);
+        final GatewayRequestId id = ctx.get(COMMAND_ID);
         if (id == null || !tracing.isTraced(id.high(), id.low())) {
             return;
         }

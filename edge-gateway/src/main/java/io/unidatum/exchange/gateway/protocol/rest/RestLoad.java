@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
-import io.unidatum.exchange.gateway.core.share.Reserve;
+import io.unidatum.exchange.gateway.core.share.SlotReserve;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
@@ -36,7 +36,7 @@ public final class RestLoad {
     final OrderBacklog backlog;
     final OrderAdmission admission;
     final ClientChannels channels;
-    private final Reserve reserve = new Reserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
+    private final SlotReserve reserve = new SlotReserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
     private final SocketQuota quota;
     private final NanoClock clock;
     private final long quietNs;

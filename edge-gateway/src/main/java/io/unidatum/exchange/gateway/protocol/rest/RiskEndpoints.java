@@ -16,7 +16,7 @@ import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +84,7 @@ record RiskEndpoints(Core core, OrderService orders) {
 
     CompletableFuture<Reply> quotes(final ApiRequest request) {
         final Caller caller = request.reader();
-        final Instrument instrument = request.marketInPath(core.instruments());
+        final InstrumentInfo instrument = request.marketInPath(core.instruments());
         return core.readModel()
                 .quotes(caller.account(), instrument.instrumentId(), request.minSequence(), core.readWait())
                 .thenApply(open -> Reply.ok(QuoteJson.of(

@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.Balance;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ record Accounts(Core core) {
     }
 
     CompletableFuture<JsonNode> commission(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {
             final Fees fees = Fees.of(account, instrument.instrumentId());
@@ -60,7 +60,7 @@ record Accounts(Core core) {
 
     /** Returns the fee rates as a list, for clients that use the wallet API's endpoint. */
     CompletableFuture<JsonNode> tradeFees(final Request request) {
-        final List<Instrument> wanted =
+        final List<InstrumentInfo> wanted =
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
         request.parameters().rejectUnknown();
         return core.account(request.account(), 0, account -> {

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.FeeSchedule;
 
 /** Maker and taker fee rates, in parts per million of a trade's value. */
@@ -27,7 +27,7 @@ record Fees(long maker, long taker) {
     }
 
     /** Renders the discount object as disabled, since fees cannot be paid in another asset. */
-    static ObjectNode noDiscount(final Instrument instrument) {
+    static ObjectNode noDiscount(final InstrumentInfo instrument) {
         return Json.object()
                 .put("enabledForAccount", false)
                 .put("enabledForSymbol", false)

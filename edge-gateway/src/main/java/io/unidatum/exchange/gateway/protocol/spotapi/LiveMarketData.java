@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -18,7 +18,7 @@ record LiveMarketData(Core core) {
     private static final int MAX_DEPTH = 5_000;
 
     CompletableFuture<JsonNode> depth(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         final int depth = request.parameters().limit(DEFAULT_DEPTH, MAX_DEPTH);
         final StatusFilter status = StatusFilter.of(request.parameters());
         request.parameters().rejectUnknown();
@@ -49,15 +49,15 @@ record LiveMarketData(Core core) {
     private CompletableFuture<JsonNode> each(
             final Request request,
             final Predicate<LiveMarket> hasData,
-            final BiFunction<Instrument, LiveMarket, ObjectNode> query) {
+            final BiFunction<InstrumentInfo, LiveMarket, ObjectNode> query) {
         final boolean isOne = request.parameters().has("symbol");
-        final List<Instrument> named = request.parameters().markets(core.instruments());
+        final List<InstrumentInfo> named = request.parameters().markets(core.instruments());
         final StatusFilter status = StatusFilter.of(request.parameters());
         request.parameters().rejectUnknown();
         if (isOne) {
             status.require(named.get(0));
         }
-        final List<Instrument> candidates = named == null ? core.instruments().all() : named;
+        final List<InstrumentInfo> candidates = named == null ? core.instruments().all() : named;
         return core.markets()
                 .queryAll(candidates.stream().filter(status::matches).toList(), hasData, query)
                 .thenApply(responses -> isOne ? responses.get(0) : Json.array().addAll(responses));

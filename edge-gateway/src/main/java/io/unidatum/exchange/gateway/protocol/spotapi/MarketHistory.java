@@ -8,7 +8,7 @@ import io.unidatum.exchange.gateway.core.history.AggregateReader;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,14 +28,14 @@ final class MarketHistory {
 
     /** Returns the latest trades, from the feed if it has enough and otherwise from the database. */
     CompletableFuture<JsonNode> trades(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
         request.parameters().rejectUnknown();
         return latest(instrument, limit).thenApply(trades -> Json.array(trades, TradeJson::trade));
     }
 
     CompletableFuture<JsonNode> olderTrades(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
         final long fromId = request.parameters().number("fromId", -1, 0);
         request.parameters().rejectUnknown();
@@ -47,7 +47,7 @@ final class MarketHistory {
 
     CompletableFuture<JsonNode> aggregates(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final Span span = span(parameters, limit);
         parameters.rejectUnknown();
@@ -59,7 +59,7 @@ final class MarketHistory {
 
     CompletableFuture<JsonNode> candles(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final CandleInterval interval = CandleInterval.require(parameters.required("interval"));
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long fromMs = parameters.time("startTime");
@@ -80,7 +80,7 @@ final class MarketHistory {
     }
 
     CompletableFuture<JsonNode> averagePrice(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
         return core.history().averagePrice(instrument).thenApply(price -> Json.object()
                 .put("mins", TradingHistory.AVERAGED_MINUTES)
@@ -89,7 +89,7 @@ final class MarketHistory {
     }
 
     /** Returns the latest trades, oldest first. */
-    private CompletableFuture<List<FeedMessage.Trade>> latest(final Instrument instrument, final int limit) {
+    private CompletableFuture<List<FeedMessage.Trade>> latest(final InstrumentInfo instrument, final int limit) {
         return core.markets()
                 .query(instrument, market -> market.latestTrades(limit))
                 .thenCompose(fromFeed -> fromFeed.size() == limit
@@ -98,7 +98,7 @@ final class MarketHistory {
     }
 
     /** Returns the trades in a span, oldest first regardless of the span's direction. */
-    private CompletableFuture<List<FeedMessage.Trade>> read(final Instrument instrument, final Span span) {
+    private CompletableFuture<List<FeedMessage.Trade>> read(final InstrumentInfo instrument, final Span span) {
         return core.history().trades(instrument, span).thenApply(page -> {
             final List<FeedMessage.Trade> trades = new ArrayList<>(page.rowsUnlessArchived(span));
             if (!span.oldestFirst()) {

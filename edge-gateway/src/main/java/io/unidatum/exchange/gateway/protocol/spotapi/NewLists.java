@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -17,7 +17,7 @@ import java.util.List;
 /** Reads the order list of one request. */
 final class NewLists {
     private final Parameters parameters;
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final SelfTradePrevention prevention;
     private final String listName;
 

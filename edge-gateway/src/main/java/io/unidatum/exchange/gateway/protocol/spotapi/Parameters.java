@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.KnownNames;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -187,12 +187,12 @@ public final class Parameters {
     }
 
     /** Consumes the required {@code symbol} and returns its instrument. */
-    Instrument market(final InstrumentDirectory instruments) {
+    InstrumentInfo market(final InstrumentDirectory instruments) {
         return instruments.require(required("symbol"));
     }
 
     /** Consumes {@code symbol} or {@code symbols} and returns the instruments, or null if both are absent. */
-    List<Instrument> markets(final InstrumentDirectory instruments) {
+    List<InstrumentInfo> markets(final InstrumentDirectory instruments) {
         final String one = text("symbol");
         final List<String> many = list("symbols");
         if (one != null && many != null) {

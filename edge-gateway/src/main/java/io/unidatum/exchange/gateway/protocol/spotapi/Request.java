@@ -5,9 +5,9 @@ import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ public record Request(
         int part,
         boolean isCounted,
         Turn turn,
-        Consumer<RequestId> onCommand)
+        Consumer<GatewayRequestId> onCommand)
         implements IdempotentOrders.Request {
     /**
      * The tolerance for request timestamps: one second by which a client's clock may be ahead, plus 100 ms for skew
@@ -41,7 +41,7 @@ public record Request(
             final Signatures.Signed signed,
             final ConnectionOrder order,
             final Turn turn,
-            final Consumer<RequestId> onCommand) {
+            final Consumer<GatewayRequestId> onCommand) {
         this(
                 parameters,
                 signed == null ? null : signed.caller(),
@@ -80,8 +80,8 @@ public record Request(
 
     @Override
     public CommandOrigin origin(final String key) {
-        final RequestId whole = RequestId.of(caller, key);
-        final RequestId id = part == 0 ? whole : whole.part(part);
+        final GatewayRequestId whole = GatewayRequestId.of(caller, key);
+        final GatewayRequestId id = part == 0 ? whole : whole.part(part);
         onCommand.accept(id);
         return new CommandOrigin(caller, id, 0, isCounted ? Source.COUNTED : Source.HTTP, turn, time);
     }

@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -43,7 +43,7 @@ public record Rules(Core core) {
 
     CompletableFuture<JsonNode> exchangeInfo(final Request request) {
         final Parameters parameters = request.parameters();
-        final List<Instrument> named = parameters.markets(core.instruments());
+        final List<InstrumentInfo> named = parameters.markets(core.instruments());
         final List<String> permissions = parameters.list("permissions");
         final boolean withPermissions = parameters.flag("showPermissionSets", true);
         final StatusFilter status = StatusFilter.of(parameters);
@@ -59,7 +59,7 @@ public record Rules(Core core) {
         final ArrayNode symbols = json.putArray("symbols");
         // Clients learn from this list whose trades they can ask for, so it keeps the delisted markets.
         if (permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase)) {
-            for (final Instrument instrument :
+            for (final InstrumentInfo instrument :
                     named == null ? core.instruments().withDelisted() : named) {
                 if (status.matches(instrument)) {
                     symbols.add(symbol(instrument, withPermissions));
@@ -83,7 +83,7 @@ public record Rules(Core core) {
                 .put("limit", ordersPerSecond);
     }
 
-    private static ObjectNode symbol(final Instrument instrument, final boolean withPermissions) {
+    private static ObjectNode symbol(final InstrumentInfo instrument, final boolean withPermissions) {
         final ObjectNode json = Json.object()
                 .put("symbol", instrument.compactSymbol())
                 .put("status", SpotEnums.status(instrument))
@@ -127,7 +127,7 @@ public record Rules(Core core) {
         return json;
     }
 
-    private static ArrayNode filters(final Instrument instrument) {
+    private static ArrayNode filters(final InstrumentInfo instrument) {
         final ArrayNode filters = Json.array();
         final String tick = Decimals.text(instrument.tickSize());
         filters.addObject()

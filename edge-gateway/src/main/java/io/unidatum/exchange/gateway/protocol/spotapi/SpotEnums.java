@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -124,7 +124,7 @@ public final class SpotEnums {
     }
 
     /** Returns a market's status. The spot API shows a delisted market as being on a break. */
-    static String status(final Instrument market) {
+    static String status(final InstrumentInfo market) {
         if (!market.isListed()) {
             return market.isDelisted() ? "BREAK" : "PRE_TRADING";
         }

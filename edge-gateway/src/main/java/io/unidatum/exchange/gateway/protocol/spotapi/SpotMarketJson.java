@@ -3,10 +3,10 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.core.market.BookSide;
+import io.unidatum.exchange.gateway.core.market.BestLevels;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -23,11 +23,11 @@ public final class SpotMarketJson {
         return json;
     }
 
-    static ObjectNode price(final Instrument instrument, final LiveMarket market) {
+    static ObjectNode price(final InstrumentInfo instrument, final LiveMarket market) {
         return symbol(instrument).put("price", Decimals.text(market.ticker().lastPrice()));
     }
 
-    static ObjectNode best(final Instrument instrument, final LiveMarket market) {
+    static ObjectNode best(final InstrumentInfo instrument, final LiveMarket market) {
         final ObjectNode json = symbol(instrument);
         putBest(json, market.book().bids(), "bidPrice", "bidQty");
         putBest(json, market.book().asks(), "askPrice", "askQty");
@@ -35,7 +35,7 @@ public final class SpotMarketJson {
     }
 
     /** Adds the price and quantity of a side's best level. Both are 0 if the side is empty. */
-    public static void putBest(final ObjectNode json, final BookSide side, final String price, final String quantity) {
+    public static void putBest(final ObjectNode json, final BestLevels side, final String price, final String quantity) {
         final FeedMessage.Levels best = side.top(1);
         final boolean isEmpty = best.prices().length == 0;
         json.put(price, Decimals.text(isEmpty ? 0 : best.prices()[0]))
@@ -43,7 +43,7 @@ public final class SpotMarketJson {
     }
 
     /** Renders the 24-hour ticker. */
-    static ObjectNode day(final Instrument instrument, final LiveMarket market, final boolean isFull) {
+    static ObjectNode day(final InstrumentInfo instrument, final LiveMarket market, final boolean isFull) {
         final FeedMessage.Ticker ticker = market.ticker();
         final ObjectNode json = symbol(instrument);
         if (isFull) {
@@ -88,11 +88,11 @@ public final class SpotMarketJson {
                         .toPlainString();
     }
 
-    private static ObjectNode symbol(final Instrument instrument) {
+    private static ObjectNode symbol(final InstrumentInfo instrument) {
         return Json.object().put("symbol", instrument.compactSymbol());
     }
 
-    private static ArrayNode levels(final BookSide side, final int depth) {
+    private static ArrayNode levels(final BestLevels side, final int depth) {
         final ArrayNode list = Json.array();
         final FeedMessage.Levels best = side.top(depth);
         for (int i = 0; i < best.prices().length; i++) {

@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.history.Page;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -29,7 +29,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
 
     CompletableFuture<JsonNode> order(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         parameters.rejectUnknown();
         return find(request.account(), target.name()).thenCompose(found -> {
@@ -54,7 +54,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
 
     CompletableFuture<JsonNode> all(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long fromId = parameters.number("orderId", -1, 0);
         final Span times = MarketHistory.span(parameters, limit);
@@ -65,7 +65,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
 
     CompletableFuture<JsonNode> fills(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long orderId = parameters.number("orderId", -1, 0);
         final Span span = MarketHistory.span(parameters, limit);

@@ -4,8 +4,8 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTermRules.Term;
@@ -27,7 +27,7 @@ final class SpotOrderReader {
 
     /** Parses an order and consumes its parameters. */
     static OrderSpec read(final Parameters parameters, final Caller caller, final InstrumentDirectory instruments) {
-        final Instrument instrument = parameters.market(instruments);
+        final InstrumentInfo instrument = parameters.market(instruments);
         final Side side = SpotEnums.side(parameters.requiredWord("side"));
         final String typeWord = parameters.requiredWord("type");
         final long trailingBips = parameters.number("trailingDelta", 0, 1);
@@ -56,7 +56,7 @@ final class SpotOrderReader {
     }
 
     /** Terms shared by all orders of a list, or by its pending orders. */
-    record Shared(Instrument instrument, Side side, long quantity, SelfTradePrevention prevention) {
+    record Shared(InstrumentInfo instrument, Side side, long quantity, SelfTradePrevention prevention) {
         OrderSpec.Builder order() {
             return OrderSpec.builder()
                     .instrumentId(instrument.instrumentId())

@@ -18,7 +18,7 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -42,7 +42,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     }
 
     /** A parsed new-order request. */
-    record ParsedOrder(Instrument instrument, OrderSpec order, ResponseType responseType, boolean isNamed) {}
+    record ParsedOrder(InstrumentInfo instrument, OrderSpec order, ResponseType responseType, boolean isNamed) {}
 
     ParsedOrder wanted(final Request request) {
         final Parameters parameters = request.parameters();
@@ -146,7 +146,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
 
     CompletableFuture<JsonNode> cancel(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         final String cancelId = parameters.text("newClientOrderId");
         final String restriction = parameters.word("cancelRestrictions");
@@ -156,7 +156,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
 
     CompletableFuture<JsonNode> cancel(
             final Request request,
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final SpotTarget target,
             final String cancelId,
             final String restriction) {
@@ -170,7 +170,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     }
 
     private CompletableFuture<PlacedOrder> cancelled(
-            final Request request, final Instrument instrument, final SpotTarget target, final String restriction) {
+            final Request request, final InstrumentInfo instrument, final SpotTarget target, final String restriction) {
         final boolean isPlain = requiredStatus(restriction) == OrderStatus.NULL_VAL
                 && target.clientOrderId() == null
                 && aliases.lastGiven(request.account(), target.name().clientOrderId()) == null;
@@ -183,14 +183,14 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
 
     /** Cancels all orders in a market and lists the newest in the response. */
     CompletableFuture<JsonNode> cancelAll(final Request request) {
-        final Instrument instrument = request.parameters().market(core.instruments());
+        final InstrumentInfo instrument = request.parameters().market(core.instruments());
         request.parameters().rejectUnknown();
         return request.turn().awaitEarlier().thenCompose(isCurrent -> cancelAll(request, instrument, isCurrent));
     }
 
     /** Reports that there was nothing to cancel only if the read model is known to show all earlier requests. */
     private CompletableFuture<JsonNode> cancelAll(
-            final Request request, final Instrument instrument, final boolean isCurrent) {
+            final Request request, final InstrumentInfo instrument, final boolean isCurrent) {
         // Subtract one, because the query returns up to one order more than its limit.
         final OrderFilter open = OrderFilter.open(request.account(), instrument.instrumentId(), MAX_CANCELLED - 1);
         // The orders are looked up only for the response, so neither a slow nor a stale view may prevent the cancel.
@@ -231,7 +231,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     /** Reduces an order's quantity without losing its queue priority. */
     CompletableFuture<JsonNode> amend(final Request request) {
         final Parameters parameters = request.parameters();
-        final Instrument instrument = parameters.market(core.instruments());
+        final InstrumentInfo instrument = parameters.market(core.instruments());
         final SpotTarget target = SpotTarget.of(parameters, "orderId", "origClientOrderId");
         final long quantity = parameters.requiredAmount("newQty");
         final String newName = parameters.text("newClientOrderId");
@@ -256,7 +256,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     /** The alias is null if the order keeps its id. */
     private CompletableFuture<JsonNode> amend(
             final Request request,
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final SpotTarget target,
             final long quantity,
             final Alias alias) {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 
 /**
@@ -27,12 +27,12 @@ record StatusFilter(String status) {
         return status != null;
     }
 
-    boolean matches(final Instrument market) {
+    boolean matches(final InstrumentInfo market) {
         return status == null || status.equals(SpotEnums.status(market));
     }
 
     /** Rejects a request for a single market that has another status. */
-    void require(final Instrument market) {
+    void require(final InstrumentInfo market) {
         if (!matches(market)) {
             throw ApiError.badRequest(
                     "OTHER_SYMBOL_STATUS",

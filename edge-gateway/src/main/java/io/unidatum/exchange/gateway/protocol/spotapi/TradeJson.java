@@ -7,7 +7,7 @@ import io.unidatum.exchange.gateway.core.history.AggregateTrade;
 import io.unidatum.exchange.gateway.core.history.Candle;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.Side;
 import java.math.RoundingMode;
@@ -40,7 +40,7 @@ public final class TradeJson {
                 .put("M", true);
     }
 
-    static ObjectNode fill(final Fill fill, final Instrument instrument) {
+    static ObjectNode fill(final Fill fill, final InstrumentInfo instrument) {
         return Json.object()
                 .put("symbol", instrument.compactSymbol())
                 .put("id", fill.tradeId())

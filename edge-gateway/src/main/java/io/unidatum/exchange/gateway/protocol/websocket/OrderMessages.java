@@ -15,9 +15,9 @@ import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.Fields;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
 import io.unidatum.exchange.gateway.protocol.json.ClientTime;
@@ -154,12 +154,12 @@ final class OrderMessages {
             final WebSocketConnection connection, final ObjectNode json, final boolean reducesRisk) {
         final Caller known = connection.caller() == null && reducesRisk ? connection.lateCaller() : connection.caller();
         final Caller caller = callerOf(known, ClientMessage.scalar(json, "account"));
-        final String key = RequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
+        final String key = GatewayRequestId.checkKey(ClientMessage.scalar(json, "idempotency_key"));
         final LogicalConnection logical = connection.logical();
         return CommandOrigin.ofSession(
                 caller,
                 // One signature authenticates many orders on this socket, so it cannot serve as a request id.
-                key == null ? RequestId.random() : RequestId.of(caller, key),
+                key == null ? GatewayRequestId.random() : GatewayRequestId.of(caller, key),
                 logical != null && logical.account() == caller.account() ? logical.id() : 0);
     }
 

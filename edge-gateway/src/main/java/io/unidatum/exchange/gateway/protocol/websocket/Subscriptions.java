@@ -16,7 +16,7 @@ import io.unidatum.exchange.gateway.core.history.CandleStreams;
 import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Subscription;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.json.ClientTime;
 import io.unidatum.exchange.gateway.protocol.json.RequestSignatures;
 import io.vertx.core.Context;
@@ -212,7 +212,7 @@ public final class Subscriptions {
 
     private void subscribe(final WebSocketConnection connection, final ClientMessage message) {
         // Validate the whole request before subscribing to anything.
-        final List<Instrument> wanted = instruments(message);
+        final List<InstrumentInfo> wanted = instruments(message);
         final Set<WebSocketConnection.Key> keys =
                 new HashSet<>(connection.subscriptions().keySet());
         message.channels().stream()
@@ -236,19 +236,19 @@ public final class Subscriptions {
                 openAccount(connection, message);
                 continue;
             }
-            for (final Instrument instrument : wanted) {
+            for (final InstrumentInfo instrument : wanted) {
                 subscribe(connection, message, channel, instrument);
             }
         }
     }
 
     private static WebSocketConnection.Key key(
-            final ClientMessage message, final Channel channel, final Instrument instrument) {
+            final ClientMessage message, final Channel channel, final InstrumentInfo instrument) {
         return new WebSocketConnection.Key(
                 channel, instrument.symbol(), channel == Channel.CANDLES ? message.interval() : null);
     }
 
-    private List<Instrument> instruments(final ClientMessage message) {
+    private List<InstrumentInfo> instruments(final ClientMessage message) {
         return message.symbols().stream()
                 .map(core.instruments()::require)
                 .distinct()
@@ -259,7 +259,7 @@ public final class Subscriptions {
             final WebSocketConnection connection,
             final ClientMessage message,
             final Channel channel,
-            final Instrument instrument) {
+            final InstrumentInfo instrument) {
         final WebSocketConnection.Key key = key(message, channel, instrument);
         end(connection, key);
         final boolean isOfCandles = channel == Channel.CANDLES;
@@ -296,14 +296,14 @@ public final class Subscriptions {
     }
 
     private void unsubscribe(final WebSocketConnection connection, final ClientMessage message) {
-        final List<Instrument> named = instruments(message);
+        final List<InstrumentInfo> named = instruments(message);
         for (final Channel channel : message.channels()) {
             if (channel == Channel.ACCOUNT) {
                 closeAccount(connection);
                 connection.send(response("unsubscribed", message.id()).put("channel", channel.text()));
                 continue;
             }
-            for (final Instrument instrument : named) {
+            for (final InstrumentInfo instrument : named) {
                 end(connection, key(message, channel, instrument));
                 connection.recountSubscriptions();
                 final ObjectNode json = response("unsubscribed", message.id())

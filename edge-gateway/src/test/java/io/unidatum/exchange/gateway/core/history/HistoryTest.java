@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -60,7 +60,7 @@ class HistoryTest {
         postgres = TestPostgres.shared();
         database = postgres.createDatabase();
         INSTRUMENTS.replace(List.of(
-                new Instrument(
+                new InstrumentInfo(
                         1,
                         "DEC/USD",
                         1,
@@ -73,8 +73,8 @@ class HistoryTest {
                         1,
                         InstrumentStatus.OPEN,
                         0,
-                        Instrument.CollarRules.NONE),
-                new Instrument(
+                        InstrumentInfo.CollarRules.NONE),
+                new InstrumentInfo(
                         2,
                         "BTC/USD",
                         3,
@@ -87,7 +87,7 @@ class HistoryTest {
                         1,
                         InstrumentStatus.OPEN,
                         0,
-                        Instrument.CollarRules.NONE)));
+                        InstrumentInfo.CollarRules.NONE)));
         try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute("INSERT INTO journal_position VALUES ('ledger', " + WRITTEN + ", 0, 0, 0, 0, 0)");

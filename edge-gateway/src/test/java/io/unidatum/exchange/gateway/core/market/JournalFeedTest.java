@@ -114,7 +114,7 @@ class JournalFeedTest {
     void shouldKeepTheTopOfADeepBookExactWhileItIsSweptAway() {
         open(EncodingVersions.GROUPS);
         final List<BookReader> readers = subscribeToAll(gateway);
-        final int levels = 2 * BookSide.CAPACITY + 500;
+        final int levels = 2 * BestLevels.CAPACITY + 500;
         for (int level = 0; level < levels; level++) {
             place(MAKER, Side.SELL, 100 + level * 7L % levels, 1);
         }

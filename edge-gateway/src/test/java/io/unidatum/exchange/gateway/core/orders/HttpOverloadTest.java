@@ -78,7 +78,7 @@ class HttpOverloadTest {
     void setUp() throws IOException {
         keys.put(new ApiKeyView(42, ACCOUNT, 1, true, true, false, true));
         final Caller caller = Caller.ofTestAccount(ACCOUNT);
-        final RequestId inDoubt = RequestId.of(caller, "in-doubt");
+        final GatewayRequestId inDoubt = GatewayRequestId.of(caller, "in-doubt");
         admission.admit(caller, Access.TRADE, Source.HTTP, 1, inDoubt.fingerprint(), null, 0);
         backlog.onRequest();
         for (int i = 0; i <= OrderBacklog.WARM_UP_RESPONSES; i++) {
@@ -185,7 +185,7 @@ class HttpOverloadTest {
         final InstrumentDirectory instruments = new InstrumentDirectory();
         instruments.replace(List.of(PreviewMarket.INSTRUMENT));
         instruments.completeWhen(() -> {
-            admission.require(isRouterOverloaded ? Admission.OVERLOADED : Admission.ADMITTED, Access.TRADE);
+            admission.require(isRouterOverloaded ? AdmissionResult.OVERLOADED : AdmissionResult.ADMITTED, Access.TRADE);
             return true;
         });
         final OrderService orders = new OrderService(new OrderParser(instruments), null, null, null);

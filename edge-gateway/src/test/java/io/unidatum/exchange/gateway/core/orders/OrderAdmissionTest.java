@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class OrderAdmissionTest {
     private static final Caller CALLER = Caller.ofTestAccount(1_001);
-    private static final Admission ADMITTED = Admission.ADMITTED;
-    private static final Admission OVERLOADED = Admission.OVERLOADED;
+    private static final AdmissionResult ADMITTED = AdmissionResult.ADMITTED;
+    private static final AdmissionResult OVERLOADED = AdmissionResult.OVERLOADED;
 
     private long nowNs;
     private boolean isWindowFull;
@@ -93,7 +93,7 @@ class OrderAdmissionTest {
     private static int admittedOf100(final OrderAdmission admission, final long account) {
         int admitted = 0;
         for (int i = 0; i < 100; i++) {
-            final CommandOrigin origin = new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0);
+            final CommandOrigin origin = new CommandOrigin(Caller.ofTestAccount(account), GatewayRequestId.random(), 0);
             if (!admission.isExcess(origin)) {
                 assertThat(verdict(admission, origin, Access.TRADE, 1)).isEqualTo(ADMITTED);
                 admitted++;
@@ -118,15 +118,15 @@ class OrderAdmissionTest {
         assertThat(backlog.refuses()).isTrue();
     }
 
-    private Admission order(final CommandOrigin origin) {
+    private AdmissionResult order(final CommandOrigin origin) {
         return verdict(origin, Access.TRADE, 1);
     }
 
-    private Admission verdict(final CommandOrigin origin, final Access access, final int orders) {
+    private AdmissionResult verdict(final CommandOrigin origin, final Access access, final int orders) {
         return verdict(admission, origin, access, orders);
     }
 
-    private static Admission verdict(
+    private static AdmissionResult verdict(
             final OrderAdmission admission, final CommandOrigin origin, final Access access, final int orders) {
         final long fingerprint = origin.requestId().fingerprint();
         return admission.admit(origin.caller(), access, origin.source(), orders, fingerprint, null, 0);
@@ -136,7 +136,7 @@ class OrderAdmissionTest {
         return new CommandOrigin(CALLER, id(key), 0);
     }
 
-    private static RequestId id(final String key) {
-        return RequestId.of(CALLER, key);
+    private static GatewayRequestId id(final String key) {
+        return GatewayRequestId.of(CALLER, key);
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -51,7 +51,7 @@ class OrderParserTest {
     @BeforeEach
     void setUp() {
         instruments.replace(List.of(
-                new Instrument(
+                new InstrumentInfo(
                         1,
                         "DEC/USD",
                         1,
@@ -64,8 +64,8 @@ class OrderParserTest {
                         1,
                         InstrumentStatus.OPEN,
                         0,
-                        Instrument.CollarRules.NONE),
-                new Instrument(
+                        InstrumentInfo.CollarRules.NONE),
+                new InstrumentInfo(
                         4,
                         "DEC/BTC",
                         1,
@@ -78,7 +78,7 @@ class OrderParserTest {
                         1,
                         InstrumentStatus.OPEN,
                         0,
-                        Instrument.CollarRules.NONE)));
+                        InstrumentInfo.CollarRules.NONE)));
     }
 
     @Test

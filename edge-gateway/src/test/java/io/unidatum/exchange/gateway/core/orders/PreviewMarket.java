@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.OrderSpec;
@@ -33,7 +33,7 @@ import java.util.Locale;
 public final class PreviewMarket {
     public static final long ONE = 100_000_000L;
     public static final long FIRST_ACCOUNT = 1_001;
-    public static final Instrument INSTRUMENT = new Instrument(
+    public static final InstrumentInfo INSTRUMENT = new InstrumentInfo(
             1,
             "DEC/USD",
             1,
@@ -46,7 +46,7 @@ public final class PreviewMarket {
             100_000,
             InstrumentStatus.OPEN,
             0,
-            Instrument.CollarRules.NONE);
+            InstrumentInfo.CollarRules.NONE);
 
     public final ExchangeView view = new ExchangeView();
     private final FrameReader frame = new FrameReader();
@@ -83,7 +83,7 @@ public final class PreviewMarket {
     /** Sends a test order as a gateway does, and throws if it is rejected. */
     OrderVerdict test(final long account, final OrderSpec order) {
         final EncodedCommand.Header header = new EncodedCommand.Header(
-                new CommandOrigin(Caller.ofTestAccount(account), RequestId.random(), 0),
+                new CommandOrigin(Caller.ofTestAccount(account), GatewayRequestId.random(), 0),
                 Access.TRADE,
                 1,
                 timeNs,

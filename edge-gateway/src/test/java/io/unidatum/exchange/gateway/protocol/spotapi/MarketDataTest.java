@@ -16,8 +16,8 @@ import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.market.TestHubs;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.view.Fill;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -46,8 +46,8 @@ class MarketDataTest {
         return new Core(null, instruments, null, null, null, history, null, markets, null, null, null);
     }
 
-    private static Instrument instrument(final int id, final String symbol) {
-        return new Instrument(
+    private static InstrumentInfo instrument(final int id, final String symbol) {
+        return new InstrumentInfo(
                 id,
                 symbol,
                 1,
@@ -60,7 +60,7 @@ class MarketDataTest {
                 1,
                 InstrumentStatus.OPEN,
                 0,
-                Instrument.CollarRules.NONE);
+                InstrumentInfo.CollarRules.NONE);
     }
 
     private static void knows(final MarketHub hub, final int instrument) {
@@ -139,7 +139,7 @@ class MarketDataTest {
         private long candlesFromNs;
 
         @Override
-        public CompletableFuture<Page<FeedMessage.Trade>> trades(final Instrument instrument, final Span span) {
+        public CompletableFuture<Page<FeedMessage.Trade>> trades(final InstrumentInfo instrument, final Span span) {
             final List<FeedMessage.Trade> found = new ArrayList<>(trades);
             found.removeIf(trade -> !span.contains(trade.tradeId(), trade.timeNs()));
             if (!span.oldestFirst()) {
@@ -152,7 +152,7 @@ class MarketDataTest {
 
         @Override
         public CompletableFuture<List<Candle>> candles(
-                final Instrument instrument,
+                final InstrumentInfo instrument,
                 final CandleInterval interval,
                 final long fromNs,
                 final long beforeNs,

@@ -65,7 +65,7 @@ final class BlockBuilder {
         }
     }
 
-    void addTokens(final String id, final List<Receipts.TokenTransfer> transfers) {
+    void addTokens(final String id, final List<ReceiptReader.TokenTransfer> transfers) {
         transfers.forEach(transfer -> add(id, transfer.asset(), transfer.movement()));
     }
 

@@ -7,8 +7,8 @@ import io.unidatum.exchange.network.RpcCall;
 import io.unidatum.exchange.network.RpcReply;
 import io.unidatum.exchange.network.ethereum.BlockBody.Transaction;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
-import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
-import io.unidatum.exchange.network.ethereum.Receipts.TokenTransfer;
+import io.unidatum.exchange.network.ethereum.ReceiptReader.Receipt;
+import io.unidatum.exchange.network.ethereum.ReceiptReader.TokenTransfer;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class BlockDetails {
     private static final long MAX_TRACING_NS = TimeUnit.SECONDS.toNanos(40);
 
     private final JsonRpc node;
-    private final Receipts reader;
+    private final ReceiptReader reader;
     private final BlockBody body;
     private final Map<String, Transaction> transactions;
     private final Map<String, Receipt> receipts = new HashMap<>();
@@ -47,7 +47,7 @@ final class BlockDetails {
 
     private boolean isTraced;
 
-    BlockDetails(final JsonRpc node, final Receipts reader, final BlockBody body) {
+    BlockDetails(final JsonRpc node, final ReceiptReader reader, final BlockBody body) {
         this.node = node;
         this.reader = reader;
         this.body = body;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.network.NodeException.Kind;
 import io.unidatum.exchange.network.RpcCall;
 import io.unidatum.exchange.network.RpcReply;
 import io.unidatum.exchange.network.ethereum.CallTraces.Trace;
-import io.unidatum.exchange.network.ethereum.Receipts.Receipt;
+import io.unidatum.exchange.network.ethereum.ReceiptReader.Receipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class BlockReader {
     private final NetworkSettings settings;
     private final JsonRpc node;
     private final List<String> wallets;
-    private final Receipts receipts;
+    private final ReceiptReader receipts;
 
     /** The mean gas per block in the last run, used to estimate how many blocks fit into the next run's gas limit. */
     private volatile long gasPerBlock = 1;
@@ -46,7 +46,7 @@ final class BlockReader {
         this.settings = settings;
         this.node = node;
         this.wallets = wallets;
-        receipts = new Receipts(settings);
+        receipts = new ReceiptReader(settings);
     }
 
     List<Block> read(final long from, final int maximum, final boolean isTraced) throws NodeException {

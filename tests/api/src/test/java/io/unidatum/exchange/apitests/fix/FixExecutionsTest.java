@@ -8,7 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.Execution;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
@@ -27,7 +27,7 @@ class FixExecutionsTest {
 
     private static final Set<Long> ACCOUNTS = Set.of(51001L, 51002L);
     private static final long ONE = 100_000_000L;
-    private static final Instrument DEC_USD = new Instrument(
+    private static final InstrumentInfo DEC_USD = new InstrumentInfo(
             511,
             "DEC51/USD",
             511,
@@ -40,7 +40,7 @@ class FixExecutionsTest {
             1,
             InstrumentStatus.OPEN,
             0,
-            Instrument.CollarRules.NONE);
+            InstrumentInfo.CollarRules.NONE);
 
     private static RestClient rest;
 

@@ -11,8 +11,8 @@ import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.account.Executions;
 import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.history.History;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelAgent;
@@ -35,7 +35,7 @@ final class FollowedAccounts implements AutoCloseable {
     private final Executions executions;
     private final AgentRunner runner;
 
-    FollowedAccounts(final ExchangeTestCluster cluster, final Books books, final List<Instrument> known) {
+    FollowedAccounts(final ExchangeTestCluster cluster, final Books books, final List<InstrumentInfo> known) {
         final InstrumentDirectory instruments = new InstrumentDirectory();
         instruments.replace(known);
         final ClusterClientContext ctx = new ClusterClientContext();

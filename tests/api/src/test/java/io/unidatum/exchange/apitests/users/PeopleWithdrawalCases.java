@@ -10,7 +10,7 @@ import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.auth.Caller;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -76,7 +76,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
         final RestClient.Response first = withdraw(person.here().with(KEY, "early"), 3, code);
         books.awaitWritten(first.json().get("sequence").asLong());
         // Instead of waiting for the request to expire, give it an id that the cluster does not remember.
-        final RequestId id = RequestId.of(Caller.ofTestAccount(Long.parseLong(person.account())), "late");
+        final GatewayRequestId id = GatewayRequestId.of(Caller.ofTestAccount(Long.parseLong(person.account())), "late");
         for (final String table : List.of("people.withdrawal_confirmation", "withdrawals")) {
             execute("UPDATE %s SET request_id = '%s' WHERE request_id =".formatted(table, new UUID(id.high(), id.low()))
                     + " (SELECT request_id FROM withdrawals WHERE account_id = " + person.account() + ")");

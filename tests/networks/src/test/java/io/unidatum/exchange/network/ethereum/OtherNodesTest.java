@@ -247,7 +247,7 @@ class OtherNodesTest {
     @Test
     void shouldReadOrRefuseDamagedResponses() throws IOException {
         final JsonNode block = anvil.call("eth_getBlockByNumber", "0x1", true);
-        final Receipts receipts = new Receipts(TestNetwork.settings(List.of(anvil.url()), ""));
+        final ReceiptReader receipts = new ReceiptReader(TestNetwork.settings(List.of(anvil.url()), ""));
         fuzz(block, BlockBody::read);
         fuzz(anvil.call("eth_getBlockReceipts", block.path("hash")), receipts::ofBlock);
         fuzz(anvil.call("debug_traceBlockByHash", block.path("hash"), BlockDetails.TRACER), CallTraces::ofBlock);

@@ -54,16 +54,16 @@ final class AssetActions {
                 return;
             }
             Names.checkNewAsset(name);
-            final AssetDescription description = options.appliedTo(AssetDescription.DEFAULT, name);
+            final AssetFormat description = options.appliedTo(AssetFormat.DEFAULT, name);
             applyAndReport(
                     client,
                     request(view, description),
                     "Asset " + name + " is created: number " + assetId + ", " + description.describe(name),
-                    notes(AssetDescription.DEFAULT, description));
+                    notes(AssetFormat.DEFAULT, description));
         }
 
-        private AdminRequest request(final ExchangeView view, final AssetDescription description) {
-            if (description.equals(AssetDescription.DEFAULT)) {
+        private AdminRequest request(final ExchangeView view, final AssetFormat description) {
+            if (description.equals(AssetFormat.DEFAULT)) {
                 return AdminRequests.createAsset(assetId, name);
             }
             requireVersion(view, EncodingVersions.LIFECYCLES, FEATURE);
@@ -76,7 +76,7 @@ final class AssetActions {
         }
 
         private void compareWith(final AssetView existing) {
-            final AssetDescription present = AssetDescription.of(existing);
+            final AssetFormat present = AssetFormat.of(existing);
             final String facts = "number " + existing.assetId() + ", " + present.describe(existing.name());
             if (existing.assetId() != assetId || !existing.name().equals(name)) {
                 throw Rejects.error(RejectReason.ALREADY_EXISTS, existing.name() + " has number " + existing.assetId());
@@ -109,8 +109,8 @@ final class AssetActions {
             final ExchangeView view = view();
             requireVersion(view, EncodingVersions.LIFECYCLES, FEATURE);
             final AssetView asset = asset(view, assetName);
-            final AssetDescription before = AssetDescription.of(asset);
-            final AssetDescription after = options.appliedTo(before, asset.name());
+            final AssetFormat before = AssetFormat.of(asset);
+            final AssetFormat after = options.appliedTo(before, asset.name());
             if (after.equals(before)) {
                 reportUnchanged("Asset " + asset.name() + " has this description: " + after.describe(asset.name()));
                 return;
@@ -147,7 +147,7 @@ final class AssetActions {
         }
     }
 
-    private static List<String> notes(final AssetDescription before, final AssetDescription after) {
+    private static List<String> notes(final AssetFormat before, final AssetFormat after) {
         return after.scale() == before.scale()
                 ? List.of()
                 : List.of("Amounts and prices count in units of " + after.unit()

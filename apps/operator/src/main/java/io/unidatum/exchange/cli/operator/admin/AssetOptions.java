@@ -33,11 +33,11 @@ final class AssetOptions {
     private String scale;
 
     /** Returns the description of the named asset with the given options in place of its own values. */
-    AssetDescription appliedTo(final AssetDescription before, final String name) {
+    AssetFormat appliedTo(final AssetFormat before, final String name) {
         if (decimals != null && (decimals < 0 || decimals > ProtocolLimits.MAX_ASSET_DECIMALS)) {
             throw new UserError("--decimals must be a number from 0 to " + ProtocolLimits.MAX_ASSET_DECIMALS);
         }
-        return new AssetDescription(
+        return new AssetFormat(
                 displayName == null ? before.displayName() : displayName(name),
                 decimals == null ? before.decimals() : decimals,
                 scale == null ? before.scale() : scale(name));

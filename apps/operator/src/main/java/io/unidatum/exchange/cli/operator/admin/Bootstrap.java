@@ -199,7 +199,7 @@ public final class Bootstrap {
 
     private static List<AdminRequest> displayNames() {
         return StandardExchange.displayNames().entrySet().stream()
-                .map(asset -> AssetDescription.named(asset.getValue()).request(asset.getKey(), "a new exchange"))
+                .map(asset -> AssetFormat.named(asset.getValue()).request(asset.getKey(), "a new exchange"))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.payments.ColumnReport;
-import io.unidatum.exchange.cli.operator.payments.Doubt;
+import io.unidatum.exchange.cli.operator.payments.ImportDoubt;
 import io.unidatum.exchange.cli.operator.payments.PaymentFile;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -93,7 +93,7 @@ record ImportPreview(PaymentFile file, ImportOrigin origin, ImportPlan plan, Ass
                 plan.credits().stream().map(credit -> credit.row().line()).collect(Collectors.toSet());
         return file.doubts().stream()
                 .filter(doubt -> doubt.stops(credited) == stopping)
-                .map(Doubt::text);
+                .map(ImportDoubt::text);
     }
 
     private String amount(final BigDecimal value) {

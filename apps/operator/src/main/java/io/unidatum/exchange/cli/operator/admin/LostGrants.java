@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.recovery.Change;
 import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -21,21 +21,21 @@ import java.util.Set;
  *
  * @param changes the changes that the restored ledger may lack, oldest first.
  */
-record LostGrants(RestoredLedger ledger, List<Change> changes) {
+record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
     private static final String LISTING = "ListingChanged";
 
     /** Returns those that have not been repeated, in an order in which their commands work. */
     List<Repair> list() throws SQLException {
         final List<Repair> repairs = new ArrayList<>();
         final Set<Long> created = new HashSet<>();
-        for (final Change change : changes) {
+        for (final RecordedChange change : changes) {
             if (needsAccount(change) && !ledger.hasAccount(change.account()) && created.add(change.account())) {
                 repairs.add(new Repair(
                         "Account " + change.account() + " was created after the backup",
                         Repair.admin("create-account", change.account())));
             }
         }
-        for (final Change change : changes) {
+        for (final RecordedChange change : changes) {
             final long account = change.account();
             if (account == 0 || created.contains(account) || ledger.hasAccount(account)) {
                 command(change).ifPresent(command -> repairs.add(new Repair(describe(change), command)));
@@ -45,12 +45,12 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
     }
 
     /** A customer's lost sign-up matters only if money has arrived. */
-    private static boolean needsAccount(final Change change) {
-        return change.is(Change.DEPOSIT)
-                || change.is(Change.ACCOUNT) && change.account() < ReservedAccounts.FIRST_PERSON && isActive(change);
+    private static boolean needsAccount(final RecordedChange change) {
+        return change.is(RecordedChange.DEPOSIT)
+                || change.is(RecordedChange.ACCOUNT) && change.account() < ReservedAccounts.FIRST_PERSON && isActive(change);
     }
 
-    private Optional<String> command(final Change change) throws SQLException {
+    private Optional<String> command(final RecordedChange change) throws SQLException {
         if (change.is("SpendingLimitChanged")) {
             return spendingLimit(change);
         }
@@ -67,22 +67,22 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
     }
 
     /** A market whose listing follows must not open with its creation, because an open one cannot be announced. */
-    private boolean startsUnlisted(final Change creation) {
+    private boolean startsUnlisted(final RecordedChange creation) {
         return creation.is("InstrumentCreated")
                 && changes.stream().anyMatch(other -> other.is(LISTING) && !differ(other, creation, "instrumentId"));
     }
 
-    private boolean isMissing(final Change change) throws SQLException {
+    private boolean isMissing(final RecordedChange change) throws SQLException {
         return switch (change.event()) {
-            case Change.WITHDRAWAL -> false;
-            case Change.DEPOSIT -> !change.flag("onChain") && !ledger.hasDeposit(change);
+            case RecordedChange.WITHDRAWAL -> false;
+            case RecordedChange.DEPOSIT -> !change.flag("onChain") && !ledger.hasDeposit(change);
             // Dust that was moved to the house is back in its closed account, where reconciliation notes it.
-            case Change.BALANCE ->
+            case RecordedChange.BALANCE ->
                 (change.number("amount") > 0 || !change.text("kind").equals("MOVE"))
                         && !ledger.hasBalanceChange(change, RestoredLedger.repetitions(change, changes));
-            case Change.ACCOUNT -> isActive(change) && hasOtherTerms(change);
-            case Change.API_KEY -> change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
-            case Change.PRINCIPAL -> change.flag("enabled") && grantsMore(change);
+            case RecordedChange.ACCOUNT -> isActive(change) && hasOtherTerms(change);
+            case RecordedChange.API_KEY -> change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
+            case RecordedChange.PRINCIPAL -> change.flag("enabled") && grantsMore(change);
             // Opening a market would override the restore's halt, and a timed status would lose its end.
             case "InstrumentStatusChanged" ->
                 !change.text("status").equals("OPEN") && change.text("until").isEmpty() && !ledger.isSuperseded(change);
@@ -90,8 +90,8 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
         };
     }
 
-    private boolean hasOtherTerms(final Change account) throws SQLException {
-        final Change restored = ledger.latestLike(account).orElse(null);
+    private boolean hasOtherTerms(final RecordedChange account) throws SQLException {
+        final RecordedChange restored = ledger.latestLike(account).orElse(null);
         final List<String> limits = List.of("feeTier", "maxOpenOrders", "maxOrdersPerSecond");
         if (restored == null) {
             return limits.stream().anyMatch(limit -> account.number(limit) != 0);
@@ -101,8 +101,8 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
     }
 
     /** The recovery's own revocation of a replaced secret or role is a later change, but does not repeat the grant. */
-    private boolean grantsMore(final Change grant) throws SQLException {
-        final Change restored = ledger.latestLike(grant).orElse(null);
+    private boolean grantsMore(final RecordedChange grant) throws SQLException {
+        final RecordedChange restored = ledger.latestLike(grant).orElse(null);
         if (restored == null) {
             return true;
         }
@@ -112,28 +112,28 @@ record LostGrants(RestoredLedger ledger, List<Change> changes) {
                 || isOlder && (!restored.flag("enabled") || differ(restored, grant, "permissions"));
     }
 
-    private Optional<String> spendingLimit(final Change limit) throws SQLException {
+    private Optional<String> spendingLimit(final RecordedChange limit) throws SQLException {
         if (ledger.isSuperseded(limit)) {
             return Optional.empty();
         }
-        final Change probe = new Change(0, limit.time(), Change.API_KEY, limit.account(), limit.fields("apiKeyId"));
-        final Optional<Change> lostKey = changes.stream()
-                .filter(key -> key.is(Change.API_KEY) && !differ(key, limit, "apiKeyId"))
+        final RecordedChange probe = new RecordedChange(0, limit.time(), RecordedChange.API_KEY, limit.account(), limit.fields("apiKeyId"));
+        final Optional<RecordedChange> lostKey = changes.stream()
+                .filter(key -> key.is(RecordedChange.API_KEY) && !differ(key, limit, "apiKeyId"))
                 .findAny();
         return (lostKey.isPresent() ? lostKey : ledger.latestLike(probe))
                 .filter(key -> key.flag("enabled") && !CustomerKeys.isOwners(key))
                 .map(key -> RepairCommands.spendingLimit(limit, key));
     }
 
-    private static boolean isActive(final Change account) {
+    private static boolean isActive(final RecordedChange account) {
         return account.text("status").equals(AccountStatus.ACTIVE.name());
     }
 
-    private static boolean differ(final Change one, final Change other, final String field) {
+    private static boolean differ(final RecordedChange one, final RecordedChange other, final String field) {
         return !one.text(field).equals(other.text(field));
     }
 
-    private static String describe(final Change change) {
+    private static String describe(final RecordedChange change) {
         final String reference = change.text("reference");
         return change.event() + " at " + change.time().truncatedTo(ChronoUnit.SECONDS)
                 + (reference.isEmpty() ? "" : ", reference " + reference);

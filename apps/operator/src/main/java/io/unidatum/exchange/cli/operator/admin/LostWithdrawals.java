@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.recovery.Change;
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
  */
 record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations revocations) {
     /** Ends or debits the withdrawals that a bank or custodian has paid, and ends those that had failed. */
-    void book(final List<Change> changes) throws SQLException {
-        final List<Change> withdrawals =
-                changes.stream().filter(change -> change.is(Change.WITHDRAWAL)).toList();
+    void book(final List<RecordedChange> changes) throws SQLException {
+        final List<RecordedChange> withdrawals =
+                changes.stream().filter(change -> change.is(RecordedChange.WITHDRAWAL)).toList();
         final Set<Long> paid = withdrawals.stream()
                 .filter(withdrawal -> state(withdrawal) == WithdrawalState.COMPLETED)
                 .map(withdrawal -> withdrawal.number("id"))
                 .collect(Collectors.toSet());
-        for (final Change withdrawal : withdrawals) {
+        for (final RecordedChange withdrawal : withdrawals) {
             if (state(withdrawal) == WithdrawalState.COMPLETED) {
                 if (!withdrawal.flag("onChain") && !isBooked(withdrawal)) {
                     bookPayment(withdrawal);
@@ -41,10 +41,10 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
     }
 
     /** Returns the withdrawals that a chain had paid, and that are neither completed nor debited yet. */
-    List<Change> unbookedOnChain(final List<Change> changes) throws SQLException {
-        final List<Change> unbooked = new ArrayList<>();
-        for (final Change change : changes) {
-            if (change.is(Change.WITHDRAWAL)
+    List<RecordedChange> unbookedOnChain(final List<RecordedChange> changes) throws SQLException {
+        final List<RecordedChange> unbooked = new ArrayList<>();
+        for (final RecordedChange change : changes) {
+            if (change.is(RecordedChange.WITHDRAWAL)
                     && state(change) == WithdrawalState.COMPLETED
                     && change.flag("onChain")
                     && !isBooked(change)) {
@@ -54,14 +54,14 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
         return unbooked;
     }
 
-    void leaveUnconfirmed(final Change withdrawal) throws SQLException {
+    void leaveUnconfirmed(final RecordedChange withdrawal) throws SQLException {
         sender.leave(new Repair(
                 describe(withdrawal) + " was paid by " + withdrawal.text("transaction") + ", but the ledger adapter"
                         + " has not booked that. Adopt again; only if the vault's record lacks the payment, run this",
                 isOpen(withdrawal) ? completion(withdrawal) : debit(withdrawal, reason(withdrawal))));
     }
 
-    private void bookPayment(final Change withdrawal) throws SQLException {
+    private void bookPayment(final RecordedChange withdrawal) throws SQLException {
         final long account = withdrawal.account();
         if (isOpen(withdrawal)) {
             sender.send(describe(withdrawal) + " is completed again", completion(withdrawal), commands -> {
@@ -82,7 +82,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
      * The funds may be held by an order that is open again, or may have come from a lost trade, transfer or deposit.
      * No reconciliation would notice that the bank lacks them, so their owner must not withdraw them again.
      */
-    private void debitOrBlock(final Change withdrawal) throws SQLException {
+    private void debitOrBlock(final RecordedChange withdrawal) throws SQLException {
         final long account = withdrawal.account();
         final String reason = reason(withdrawal);
         final String effect = describe(withdrawal) + " is debited, because it was paid";
@@ -99,7 +99,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
         }
     }
 
-    private void bookUnpaid(final Change withdrawal) throws SQLException {
+    private void bookUnpaid(final RecordedChange withdrawal) throws SQLException {
         final long id = withdrawal.number("id");
         if (state(withdrawal) == WithdrawalState.FAILED) {
             if (isOpen(withdrawal)) {
@@ -116,35 +116,35 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
         }
     }
 
-    private boolean isOpen(final Change withdrawal) throws SQLException {
+    private boolean isOpen(final RecordedChange withdrawal) throws SQLException {
         return ledger.stateOf(withdrawal)
                 .filter(state -> state != WithdrawalState.COMPLETED && state != WithdrawalState.FAILED)
                 .isPresent();
     }
 
-    private boolean isBooked(final Change withdrawal) throws SQLException {
+    private boolean isBooked(final RecordedChange withdrawal) throws SQLException {
         return ledger.stateOf(withdrawal).orElse(null) == WithdrawalState.COMPLETED || ledger.isDebited(withdrawal);
     }
 
-    private static WithdrawalState state(final Change withdrawal) {
+    private static WithdrawalState state(final RecordedChange withdrawal) {
         return WithdrawalState.get((short) withdrawal.number("state"));
     }
 
     /** Returns what has left the exchange. The rest of the fee stays with the customer. */
-    private static long cost(final Change withdrawal) {
+    private static long cost(final RecordedChange withdrawal) {
         return withdrawal.number("amount") + withdrawal.number("networkFee");
     }
 
-    private static String reason(final Change withdrawal) {
+    private static String reason(final RecordedChange withdrawal) {
         return RestoredLedger.debitReason(withdrawal.number("id"), withdrawal.text("transaction"));
     }
 
-    private static String describe(final Change withdrawal) {
+    private static String describe(final RecordedChange withdrawal) {
         return "Withdrawal " + withdrawal.text("id") + " of " + withdrawal.decimal("amount") + " "
                 + withdrawal.text("asset") + " of account " + withdrawal.account();
     }
 
-    private static String completion(final Change withdrawal) {
+    private static String completion(final RecordedChange withdrawal) {
         return Repair.admin(
                 "end-withdrawal",
                 withdrawal.text("id"),
@@ -152,7 +152,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
                 "--network-fee=" + withdrawal.decimal("networkFee"));
     }
 
-    private static String debit(final Change withdrawal, final String reason) {
+    private static String debit(final RecordedChange withdrawal, final String reason) {
         return Repair.admin(
                 "adjust",
                 "--reason=" + reason,

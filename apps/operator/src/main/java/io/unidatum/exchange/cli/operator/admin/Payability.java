@@ -44,7 +44,7 @@ public final class Payability {
     private record Check(String state, boolean isHeld) {}
 
     /** Returns each withdrawal's obstacles, by its id. */
-    public Map<Long, Set<PaymentObstacle>> obstacles(final List<OpenWithdrawal> withdrawals) {
+    public Map<Long, Set<PaymentObstacle>> obstacles(final List<ClusterWithdrawal> withdrawals) {
         final Map<Long, Set<PaymentObstacle>> found = new HashMap<>();
         withdrawals.forEach(withdrawal -> found.put(withdrawal.id(), ofAccount(withdrawal.accountStatus())));
         if (!withdrawals.isEmpty() && !hasFailed) {
@@ -71,12 +71,12 @@ public final class Payability {
 
     private void addFromLedger(
             final Connection connection,
-            final List<OpenWithdrawal> withdrawals,
+            final List<ClusterWithdrawal> withdrawals,
             final Map<Long, Set<PaymentObstacle>> found)
             throws SQLException {
         // The events that the ledger lacks may pause an asset, or start the hold of a restore.
         final long sequence =
-                withdrawals.stream().mapToLong(OpenWithdrawal::sequence).max().orElseThrow();
+                withdrawals.stream().mapToLong(ClusterWithdrawal::sequence).max().orElseThrow();
         isBehind = isBehind || !awaitLedger(connection, sequence);
         final Set<String> paused = CheckRecords.pausedAssets(connection);
         final Map<Long, Check> checks = new HashMap<>();
@@ -86,7 +86,7 @@ public final class Payability {
                 CHECKS,
                 row -> checks.put(row.getLong(1), new Check(row.getString(2), row.getBoolean(3))),
                 ids);
-        for (final OpenWithdrawal withdrawal : withdrawals) {
+        for (final ClusterWithdrawal withdrawal : withdrawals) {
             final Set<PaymentObstacle> obstacles = found.get(withdrawal.id());
             if (paused.contains(withdrawal.asset())) {
                 obstacles.add(PaymentObstacle.ASSET_PAUSED);

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.recovery.Change;
 import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.LoginComparison;
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
@@ -87,7 +87,7 @@ final class RecoveryRun {
             Sql.execute(connection, LOCK);
             final RestoredLedger ledger = new RestoredLedger(connection);
             final List<ReplacedDatabase> replaced = prepare(ledger);
-            final List<Change> changes = ledger.changesOf(replaced);
+            final List<RecordedChange> changes = ledger.changesOf(replaced);
             final RepairSender sender = new RepairSender(client, dryRun, out);
             final Revocations revocations = new Revocations(ledger, sender, ownKey);
             final LostWithdrawals withdrawals = new LostWithdrawals(ledger, sender, revocations);
@@ -187,22 +187,22 @@ final class RecoveryRun {
 
     /** The ledger adapter learns of a network's payments only when it has read the vault's record and the blocks. */
     private void awaitChainPayments(
-            final RestoredLedger ledger, final LostWithdrawals withdrawals, final List<Change> changes)
+            final RestoredLedger ledger, final LostWithdrawals withdrawals, final List<RecordedChange> changes)
             throws SQLException {
-        List<Change> unbooked = withdrawals.unbookedOnChain(changes);
+        List<RecordedChange> unbooked = withdrawals.unbookedOnChain(changes);
         long deadlineNs = System.nanoTime() + PATIENCE_NS;
         boolean canDebit = true;
         while (!unbooked.isEmpty() && canDebit && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(CHAIN_POLL_NS);
             canDebit = adoption.debitNetworkPayments(false);
             awaitLedger(ledger);
-            final List<Change> rest = withdrawals.unbookedOnChain(unbooked);
+            final List<RecordedChange> rest = withdrawals.unbookedOnChain(unbooked);
             if (rest.size() < unbooked.size()) {
                 deadlineNs = System.nanoTime() + PATIENCE_NS;
             }
             unbooked = rest;
         }
-        for (final Change withdrawal : unbooked) {
+        for (final RecordedChange withdrawal : unbooked) {
             withdrawals.leaveUnconfirmed(withdrawal);
         }
     }

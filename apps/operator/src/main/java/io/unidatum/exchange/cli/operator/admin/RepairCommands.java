@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.recovery.Change;
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.Resource;
@@ -14,14 +14,14 @@ final class RepairCommands {
     private RepairCommands() {}
 
     /** Returns the command for a change, or a hint if this build has none. */
-    static String of(final Change change) {
+    static String of(final RecordedChange change) {
         return switch (change.event()) {
-            case Change.DEPOSIT -> deposit(change);
-            case Change.BALANCE -> balance(change);
-            case Change.ACCOUNT -> account(change);
-            case Change.API_KEY -> apiKey(change, "");
-            case Change.PRINCIPAL -> admin("principal", word(change, "role"), change.text("publicKey"));
-            case Change.INSTRUCTIONS ->
+            case RecordedChange.DEPOSIT -> deposit(change);
+            case RecordedChange.BALANCE -> balance(change);
+            case RecordedChange.ACCOUNT -> account(change);
+            case RecordedChange.API_KEY -> apiKey(change, "");
+            case RecordedChange.PRINCIPAL -> admin("principal", word(change, "role"), change.text("publicKey"));
+            case RecordedChange.INSTRUCTIONS ->
                 admin(
                         "deposit-instructions",
                         change.text("asset"),
@@ -68,7 +68,7 @@ final class RepairCommands {
     }
 
     /** Returns the command for a spending limit, which must name the key's permissions again. */
-    static String spendingLimit(final Change limit, final Change key) {
+    static String spendingLimit(final RecordedChange limit, final RecordedChange key) {
         return apiKey(
                 key,
                 limit.flag("lifted")
@@ -78,7 +78,7 @@ final class RepairCommands {
     }
 
     /** Returns the command for a change of a listing, which depends on the market's restored state. */
-    static String listing(final Change change, final boolean isDelisted) {
+    static String listing(final RecordedChange change, final boolean isDelisted) {
         final String market = change.text("market");
         final ListingState listing = ListingState.valueOf(change.text("listing"));
         if (listing == ListingState.DELISTED) {
@@ -97,7 +97,7 @@ final class RepairCommands {
         return admin(isDelisted ? "relist" : "reschedule", market, opening, option("--opening-auction=", auction));
     }
 
-    private static String ofMarket(final Change change) {
+    private static String ofMarket(final RecordedChange change) {
         final String market = change.text("market");
         return switch (change.event()) {
             case "InstrumentCreated" ->
@@ -142,7 +142,7 @@ final class RepairCommands {
     }
 
     /** Uses the original id, so that a repeated import or a custodian's retry credits nothing twice. */
-    private static String deposit(final Change deposit) {
+    private static String deposit(final RecordedChange deposit) {
         final String reference = deposit.text("reference");
         final boolean isId =
                 !reference.isEmpty() && new PaymentId(reference).hex().equals(deposit.text("id"));
@@ -154,7 +154,7 @@ final class RepairCommands {
                 "--id=" + (isId ? reference : deposit.text("id")));
     }
 
-    private static String balance(final Change change) {
+    private static String balance(final RecordedChange change) {
         final String id = option("--id=", change.text("reference"));
         final String reason = "--reason=" + change.text("reason");
         if (change.text("kind").equals("MOVE")) {
@@ -173,7 +173,7 @@ final class RepairCommands {
         return admin("adjust", id, reason, "--", change.account(), change.text("asset"), change.decimal("amount"));
     }
 
-    private static String account(final Change change) {
+    private static String account(final RecordedChange change) {
         return admin(
                 "set-account",
                 change.account(),
@@ -183,29 +183,29 @@ final class RepairCommands {
                 "--max-orders-per-second=" + change.text("maxOrdersPerSecond"));
     }
 
-    private static String apiKey(final Change key, final String spending) {
+    private static String apiKey(final RecordedChange key, final String spending) {
         return admin(
                 "api-key",
                 key.account(),
                 "--id=" + key.text("apiKeyId"),
                 "--generation=" + key.text("generation"),
-                (key.number("permissions") & Change.MAY_TRADE) == 0 ? "--read-only" : "",
-                (key.number("permissions") & Change.MAY_WITHDRAW) == 0 ? "" : "--withdraw",
+                (key.number("permissions") & RecordedChange.MAY_TRADE) == 0 ? "--read-only" : "",
+                (key.number("permissions") & RecordedChange.MAY_WITHDRAW) == 0 ? "" : "--withdraw",
                 spending);
     }
 
-    private static String capacity(final Change change) {
+    private static String capacity(final RecordedChange change) {
         final Stream<String> limits = Stream.of(Resource.values())
                 .map(Resource::label)
                 .map(label -> "--" + label.replace('_', '-') + "=" + change.text(label));
         return admin(Stream.concat(Stream.of("capacity"), limits).toArray());
     }
 
-    private static String duration(final Change change, final String field) {
+    private static String duration(final RecordedChange change, final String field) {
         return Durations.format(change.number(field));
     }
 
-    private static String word(final Change change, final String field) {
+    private static String word(final RecordedChange change, final String field) {
         return change.text(field).toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.recovery.Change;
 import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -24,13 +24,13 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
     private static final String REASON = "applied again after a restore";
 
     /** Revokes API keys and roles, and blocks accounts. */
-    void revoke(final List<Change> changes) throws SQLException {
-        for (final Change change : changes) {
-            if (change.is(Change.ACCOUNT)) {
+    void revoke(final List<RecordedChange> changes) throws SQLException {
+        for (final RecordedChange change : changes) {
+            if (change.is(RecordedChange.ACCOUNT)) {
                 if (lacksStatus(change, AccountStatus.BLOCKED)) {
                     block(change.account());
                 }
-            } else if (change.is(Change.API_KEY) || change.is(Change.PRINCIPAL)) {
+            } else if (change.is(RecordedChange.API_KEY) || change.is(RecordedChange.PRINCIPAL)) {
                 ledger.latestLike(change)
                         .filter(restored -> restored.time().isBefore(change.time()))
                         .ifPresent(restored -> restrict(restored, change));
@@ -39,10 +39,10 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
     }
 
     /** Closes accounts. Open withdrawals prevent that, so those that were paid must have been ended. */
-    void close(final List<Change> changes) throws SQLException {
-        for (final Change change : changes) {
+    void close(final List<RecordedChange> changes) throws SQLException {
+        for (final RecordedChange change : changes) {
             final long account = change.account();
-            if (change.is(Change.ACCOUNT)
+            if (change.is(RecordedChange.ACCOUNT)
                     && account < ReservedAccounts.FIRST_SUB_ACCOUNT
                     && lacksStatus(change, AccountStatus.CLOSED)) {
                 final boolean isClosed = sender.send(
@@ -70,21 +70,21 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
         set(key, false, 0, "");
     }
 
-    private boolean lacksStatus(final Change account, final AccountStatus status) throws SQLException {
+    private boolean lacksStatus(final RecordedChange account, final AccountStatus status) throws SQLException {
         return account.text("status").equals(status.name())
                 && ledger.hasAccount(account.account())
                 && !ledger.hasHadStatus(account);
     }
 
-    private void restrict(final Change restored, final Change lost) {
-        if (lost.is(Change.API_KEY)) {
+    private void restrict(final RecordedChange restored, final RecordedChange lost) {
+        if (lost.is(RecordedChange.API_KEY)) {
             restrictKey(restored, lost);
         } else {
             restrictPrincipal(restored, lost);
         }
     }
 
-    private void restrictKey(final Change restored, final Change lost) {
+    private void restrictKey(final RecordedChange restored, final RecordedChange lost) {
         // A new generation has replaced the secret, so the restored secret was revoked.
         final boolean isEnabled = restored.flag("enabled")
                 && lost.flag("enabled")
@@ -121,12 +121,12 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                         .networks(networks)
                         .permissions()
                         .clear()
-                        .read((key.permissions() & Change.MAY_READ) != 0)
-                        .trade((key.permissions() & Change.MAY_TRADE) != 0)
-                        .withdraw((key.permissions() & Change.MAY_WITHDRAW) != 0));
+                        .read((key.permissions() & RecordedChange.MAY_READ) != 0)
+                        .trade((key.permissions() & RecordedChange.MAY_TRADE) != 0)
+                        .withdraw((key.permissions() & RecordedChange.MAY_WITHDRAW) != 0));
     }
 
-    private void restrictPrincipal(final Change restored, final Change lost) {
+    private void restrictPrincipal(final RecordedChange restored, final RecordedChange lost) {
         final String key = restored.text("publicKey");
         final String role = restored.text("role");
         if (!restored.flag("enabled")

@@ -120,7 +120,7 @@ final class ShowCommand extends ListingCommand {
                     asset.assetId(),
                     asset.name(),
                     Plural.of(asset.decimals(), "decimal"),
-                    AssetDescription.of(asset).unit(),
+                    AssetFormat.of(asset).unit(),
                     asset.displayName());
         }
     }

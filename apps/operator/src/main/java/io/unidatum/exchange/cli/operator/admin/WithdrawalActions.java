@@ -205,7 +205,7 @@ final class WithdrawalActions {
                 throw new UserError("a failed withdrawal has no network fee: leave out --network-fee");
             }
             final ExchangeView view = view();
-            final OpenWithdrawal open = OpenWithdrawal.of(
+            final ClusterWithdrawal open = ClusterWithdrawal.of(
                             state().read(StateQuery.of(Scope.OWNER_OF_WITHDRAWAL, id, Detail.WITHDRAWALS)))
                     .filter(each -> each.id() == id)
                     .findFirst()
@@ -230,7 +230,7 @@ final class WithdrawalActions {
 
         /** An obstacle only warns, because the bank may have paid already, and the books must then say so. */
         private void complete(
-                final OperatorClient client, final OpenWithdrawal open, final AssetView asset, final String what) {
+                final OperatorClient client, final ClusterWithdrawal open, final AssetView asset, final String what) {
             final PaymentId payment = payment();
             final long cost = cost();
             final String obstacles =

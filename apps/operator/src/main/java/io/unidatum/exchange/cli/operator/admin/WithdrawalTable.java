@@ -26,7 +26,7 @@ final class WithdrawalTable {
     private final Payability payability;
 
     /** The cluster's capacity for open withdrawals limits the size of this map. */
-    private final Map<String, List<OpenWithdrawal>> unpayableByReason = new TreeMap<>();
+    private final Map<String, List<ClusterWithdrawal>> unpayableByReason = new TreeMap<>();
 
     private Table table;
 
@@ -41,9 +41,9 @@ final class WithdrawalTable {
         if (table == null) {
             table = new Table(out, COLUMNS);
         }
-        final List<OpenWithdrawal> withdrawals = OpenWithdrawal.of(page).toList();
+        final List<ClusterWithdrawal> withdrawals = ClusterWithdrawal.of(page).toList();
         final Map<Long, Set<PaymentObstacle>> obstacles = payability.obstacles(withdrawals);
-        for (final OpenWithdrawal withdrawal : withdrawals) {
+        for (final ClusterWithdrawal withdrawal : withdrawals) {
             final Set<PaymentObstacle> own = obstacles.get(withdrawal.id());
             if (own.isEmpty()) {
                 print(withdrawal);
@@ -63,7 +63,7 @@ final class WithdrawalTable {
         });
     }
 
-    private void printGroup(final String reason, final List<OpenWithdrawal> group) {
+    private void printGroup(final String reason, final List<ClusterWithdrawal> group) {
         final String ids = group.stream().map(each -> Long.toString(each.id())).collect(Collectors.joining(", "));
         out.flush();
         err.println(Echo.warning("do not pay withdrawal" + (group.size() == 1 ? " " : "s ") + ids + ": " + reason));
@@ -71,7 +71,7 @@ final class WithdrawalTable {
         group.forEach(this::print);
     }
 
-    private void print(final OpenWithdrawal withdrawal) {
+    private void print(final ClusterWithdrawal withdrawal) {
         final WithdrawalView terms = withdrawal.terms();
         table.row(
                 terms.withdrawalId(),

@@ -33,7 +33,7 @@ final class CamtFile implements PaymentSource {
 
     private final PaymentFile.Format format;
     private final List<CamtEntry.Payment> payments = new ArrayList<>();
-    private final List<Doubt> warnings = new ArrayList<>();
+    private final List<ImportDoubt> warnings = new ArrayList<>();
     private final Set<String> accounts = new TreeSet<>();
 
     /** The newest closing balance of each bank account in the asset's currency. */
@@ -135,7 +135,7 @@ final class CamtFile implements PaymentSource {
         }
         closings.merge(account, closing, (old, next) -> old.date().compareTo(next.date()) > 0 ? old : next);
         if (opening != null && opening.amount().add(sum).compareTo(closing.amount()) != 0) {
-            warnings.add(Doubt.warning(
+            warnings.add(ImportDoubt.warning(
                     -1,
                     "the closing balance of the statement " + UnreadableRow.quote(statement.text("Id")) + " is "
                             + closing.amount().toPlainString() + ", but its entries lead to "

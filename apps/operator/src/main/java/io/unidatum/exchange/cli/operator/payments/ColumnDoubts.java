@@ -22,7 +22,7 @@ final class ColumnDoubts {
     private final List<Line> withoutAmount;
 
     /** {@code rows} has one row for each line of the sheet. */
-    ColumnDoubts(final Sheet sheet, final RowReader reader, final List<PaymentRow> rows, final BalanceCheck balances) {
+    ColumnDoubts(final Sheet sheet, final RowReader reader, final List<PaymentRow> rows, final CsvBalanceCheck balances) {
         this.sheet = sheet;
         this.reader = reader;
         header = sheet.header();
@@ -36,8 +36,8 @@ final class ColumnDoubts {
                 .toList();
     }
 
-    List<Doubt> find() {
-        final List<Doubt> doubts = new ArrayList<>();
+    List<ImportDoubt> find() {
+        final List<ImportDoubt> doubts = new ArrayList<>();
         money.foreignTitle().ifPresent(doubts::add);
         for (int index = 0; index < header.width(); index++) {
             examine(index).ifPresent(doubts::add);
@@ -45,7 +45,7 @@ final class ColumnDoubts {
         return doubts;
     }
 
-    private Optional<Doubt> examine(final int index) {
+    private Optional<ImportDoubt> examine(final int index) {
         if (reader.directions().isColumn(index)) {
             return marks.unknownDirection(index);
         }
@@ -59,12 +59,12 @@ final class ColumnDoubts {
         return meaning == null ? examineUnknown(index) : examineKnown(index, meaning);
     }
 
-    private Optional<Doubt> examineUnknown(final int index) {
+    private Optional<ImportDoubt> examineUnknown(final int index) {
         // A value beside an amount is its equivalent in another currency. Beside a quantity, it may be the amount.
         final boolean isQuantity =
                 incoming.hasQuotes() && header.key(header.amountIndex()).equals("quantity");
         if (Column.VALUE.rank(header.key(index)) >= 0 && !isQuantity) {
-            return money.amounts(index).map(Doubt::asWarning);
+            return money.amounts(index).map(ImportDoubt::asWarning);
         }
         return money.currencies(index)
                 .or(() -> dates(index))
@@ -76,21 +76,21 @@ final class ColumnDoubts {
     }
 
     /** A file with known headings stops only if its values contradict the reading. */
-    private Optional<Doubt> examineKnown(final int index, final Column meaning) {
+    private Optional<ImportDoubt> examineKnown(final int index, final Column meaning) {
         return switch (meaning) {
             case ACCOUNT -> index == header.index(Column.ACCOUNT) ? bankAccount(index) : Optional.empty();
             case BALANCE -> money.foreignBalance(index);
             case STATUS -> marks.unbookedWords(index);
             case TYPE ->
                 marks.unbookedWords(index).or(() -> marks.debitWords(index)).or(() -> marks.kinds(index)
-                        .map(Doubt::asWarning));
+                        .map(ImportDoubt::asWarning));
             case PAYER -> money.amounts(index).or(() -> marks.unbookedWords(index));
             default -> Optional.empty();
         };
     }
 
     /** In a bank's statement, a column of accounts has the bank's own numbers. One may equal a customer's number. */
-    private Optional<Doubt> bankAccount(final int index) {
+    private Optional<ImportDoubt> bankAccount(final int index) {
         final boolean hasTexts =
                 header.has(Column.TEXT) || IntStream.range(0, header.width()).anyMatch(header::isUnknown);
         if (!header.has(Column.DATE) || !hasTexts) {
@@ -110,7 +110,7 @@ final class ColumnDoubts {
     }
 
     /** Without its date, a standing order's second payment would count as credited before, so even that stops. */
-    private Optional<Doubt> dates(final int index) {
+    private Optional<ImportDoubt> dates(final int index) {
         if (header.has(Column.DATE)
                 || !sheet.isMostly(
                         index, cell -> DateReader.isDate(cell) || DateReader.isSerial(cell) && !Cells.isMoney(cell))) {
@@ -119,6 +119,6 @@ final class ColumnDoubts {
         final boolean isAnyMatched =
                 !incoming.where(IncomingRows.Row::isMatched).isEmpty();
         return incoming.doubt(index, incoming.withValue(index, cell -> true), "the date of the payment", "date")
-                .map(doubt -> new Doubt(index, doubt.text(), doubt.lines(), isAnyMatched));
+                .map(doubt -> new ImportDoubt(index, doubt.text(), doubt.lines(), isAnyMatched));
     }
 }

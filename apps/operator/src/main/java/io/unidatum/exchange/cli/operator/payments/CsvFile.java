@@ -56,13 +56,13 @@ final class CsvFile implements PaymentSource {
         final Sheet sheet = new Sheet(title, new Header(header.line(), format.asset(), meanings), lines);
         final Optional<String> problem = sheet.header().amountProblem();
         if (problem.isPresent()) {
-            final List<Doubt> doubts = List.of(Doubt.stopping(-1, problem.get()));
+            final List<ImportDoubt> doubts = List.of(ImportDoubt.stopping(-1, problem.get()));
             return new PaymentFile(meanings.text(), "", ColumnReport.of(sheet, null), List.of(), doubts, null);
         }
         final RowReader reader = new RowReader(sheet, format);
         final List<PaymentRow> rows = lines.stream().map(reader::read).toList();
-        final BalanceCheck balances = new BalanceCheck(sheet, reader);
-        final List<Doubt> doubts = new ArrayList<>(new ColumnDoubts(sheet, reader, rows, balances).find());
+        final CsvBalanceCheck balances = new CsvBalanceCheck(sheet, reader);
+        final List<ImportDoubt> doubts = new ArrayList<>(new ColumnDoubts(sheet, reader, rows, balances).find());
         balances.doubt().ifPresent(doubts::add);
         return new PaymentFile(
                 meanings.text(),

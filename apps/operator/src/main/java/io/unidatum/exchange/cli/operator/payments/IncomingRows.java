@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The rows that a reading takes for incoming payments. It selects those that a column casts doubt on. */
 final class IncomingRows {
     private final Sheet sheet;
-    private final BalanceCheck balances;
+    private final CsvBalanceCheck balances;
     private final List<Row> rows = new ArrayList<>();
     private final boolean hasDebits;
     private final boolean hasQuotes;
@@ -34,7 +34,7 @@ final class IncomingRows {
 
     /** {@code payments} has one row for each line of the sheet. */
     IncomingRows(
-            final Sheet sheet, final RowReader reader, final List<PaymentRow> payments, final BalanceCheck balances) {
+            final Sheet sheet, final RowReader reader, final List<PaymentRow> payments, final CsvBalanceCheck balances) {
         this.sheet = sheet;
         this.balances = balances;
         for (int i = 0; i < payments.size(); i++) {
@@ -93,7 +93,7 @@ final class IncomingRows {
     }
 
     /** Returns a doubt about some rows, if there are any. The first of the meanings is shown as an option. */
-    Optional<Doubt> doubt(final int index, final List<Row> suspects, final String suspicion, final String... meanings) {
+    Optional<ImportDoubt> doubt(final int index, final List<Row> suspects, final String suspicion, final String... meanings) {
         if (suspects.isEmpty()) {
             return Optional.empty();
         }
@@ -103,7 +103,7 @@ final class IncomingRows {
                 .orElseThrow();
         final Set<Long> lines =
                 suspects.stream().map(row -> row.line().number()).collect(Collectors.toSet());
-        return Optional.of(new Doubt(index, question(index, first.line(), suspicion, meanings), lines, false));
+        return Optional.of(new ImportDoubt(index, question(index, first.line(), suspicion, meanings), lines, false));
     }
 
     String question(final int index, final Line line, final String suspicion, final String... meanings) {

@@ -21,7 +21,7 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     private static final Set<String> NO = Set.of("false", "no", "n", "nein", "nee", "non", "0");
 
     /** Examines a column that is read as the direction. */
-    Optional<Doubt> unknownDirection(final int index) {
+    Optional<ImportDoubt> unknownDirection(final int index) {
         final Set<String> stated = sheet.header().words(index);
         if (!stated.isEmpty()) {
             // "D" marks a credit in Czech, so this cannot be refused.
@@ -29,7 +29,7 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
                     .sorted()
                     .filter(Directions::marksDebit)
                     .findFirst()
-                    .map(mark -> Doubt.warning(
+                    .map(mark -> ImportDoubt.warning(
                             index,
                             "the rows with " + UnreadableRow.quote(mark) + " in the column "
                                     + sheet.header().name(index) + " are stated to be credits, but most banks mark"
@@ -37,7 +37,7 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
         }
         final boolean stops = sheet.values(index).stream().noneMatch(Directions::marksCredit);
         return leftOut(index, cell -> Directions.marksCredit(cell) || Directions.marksDebit(cell))
-                .map(line -> new Doubt(
+                .map(line -> new ImportDoubt(
                         index,
                         incoming.example(index, line) + ", which is neither credit nor debit. If it marks a credit,"
                                 + " state " + option(index, "direction", line),
@@ -46,11 +46,11 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** Examines a column that is read as the status. If no row counts as booked, the file is probably misread. */
-    Optional<Doubt> unknownStatus(final int index) {
+    Optional<ImportDoubt> unknownStatus(final int index) {
         final boolean stops =
                 !sheet.header().isStated(index) && sheet.values(index).stream().noneMatch(Statuses::isBooked);
         return leftOut(index, cell -> reader.statuses().isKnown(index, cell))
-                .map(line -> new Doubt(
+                .map(line -> new ImportDoubt(
                         index,
                         incoming.example(index, line) + ", which is an unknown status. If such a row is booked, state "
                                 + option(index, "status", line)
@@ -81,11 +81,11 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** Finds words such as "Declined", which mean the same in any column. */
-    Optional<Doubt> unbookedWords(final int index) {
+    Optional<ImportDoubt> unbookedWords(final int index) {
         return statusDoubt(index, Statuses::isUnbooked);
     }
 
-    Optional<Doubt> statuses(final int index) {
+    Optional<ImportDoubt> statuses(final int index) {
         final String heading = sheet.header().key(index);
         if (sheet.isMostly(index, cell -> YES.contains(Column.key(cell)) || NO.contains(Column.key(cell)))) {
             // A flag such as "Settled" is harmless if it is set, and an unknown one only if it is never set.
@@ -101,7 +101,7 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
         return hasStatuses ? statusDoubt(index, cell -> !Statuses.isBooked(cell)) : unbookedWords(index);
     }
 
-    private Optional<Doubt> statusDoubt(final int index, final Predicate<String> isSuspect) {
+    private Optional<ImportDoubt> statusDoubt(final int index, final Predicate<String> isSuspect) {
         return incoming.doubt(
                 index,
                 incoming.unconfirmed(incoming.withValue(index, isSuspect), line -> line.cell(index)),
@@ -110,13 +110,13 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** Finds words such as "Debit" among credits. Beside amounts without signs, words such as "Sent" count too. */
-    Optional<Doubt> debitWords(final int index) {
+    Optional<ImportDoubt> debitWords(final int index) {
         final Predicate<String> isDebit = incoming.isUnsigned() ? Directions::suggestsDebit : Directions::marksDebit;
         return directionDoubt(index, mayHaveMarks(index) ? incoming.withValue(index, isDebit) : List.of());
     }
 
     /** Beside amounts without signs, any column that divides the rows into a few kinds may hold their directions. */
-    Optional<Doubt> kinds(final int index) {
+    Optional<ImportDoubt> kinds(final int index) {
         final boolean isStatement = sheet.header().has(Column.DATE) || incoming.hasQuotes();
         final long kinds = incoming.where(row -> true).stream()
                 .map(row -> row.line().cell(index))
@@ -139,7 +139,7 @@ record MarkDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
                                 cell -> Cells.isWord(cell) && !Currencies.isKnown(cell) || cell.matches("[0-9]{2,3}"));
     }
 
-    private Optional<Doubt> directionDoubt(final int index, final List<IncomingRows.Row> suspects) {
+    private Optional<ImportDoubt> directionDoubt(final int index, final List<IncomingRows.Row> suspects) {
         return incoming.doubt(
                 index,
                 incoming.unconfirmed(suspects, line -> line.cell(index)),

@@ -19,7 +19,7 @@ record MoneyDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     private static final Pattern CURRENCY_HEADING =
             Pattern.compile("currenc|ccy|wahrung|waehrung|valut|devise|moneda|symbol|ticker");
 
-    Optional<Doubt> currencies(final int index) {
+    Optional<ImportDoubt> currencies(final int index) {
         final Predicate<String> isAsset = cell -> Currencies.means(cell, reader.asset());
         final boolean hasTickers = sheet.values(index).stream().anyMatch(isAsset)
                 && sheet.isMostly(index, cell -> cell.matches("[A-Za-z0-9]{2,8}"));
@@ -34,7 +34,7 @@ record MoneyDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** If no row names its currency, a balance in another currency shows that the asset is the wrong one. */
-    Optional<Doubt> foreignBalance(final int index) {
+    Optional<ImportDoubt> foreignBalance(final int index) {
         final Header header = sheet.header();
         if (namesCurrency()) {
             return Optional.empty();
@@ -46,7 +46,7 @@ record MoneyDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** No meaning can be stated for a title, so a currency in it only causes a warning. */
-    Optional<Doubt> foreignTitle() {
+    Optional<ImportDoubt> foreignTitle() {
         final List<String> units = sheet.title().stream()
                 .flatMap(line -> line.cells().stream())
                 .map(cell -> Currencies.isKnown(cell) ? cell : Cells.unit(cell))
@@ -54,7 +54,7 @@ record MoneyDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
                 .toList();
         return namesCurrency() || units.isEmpty() || !units.stream().allMatch(this::isForeign)
                 ? Optional.empty()
-                : Optional.of(Doubt.warning(
+                : Optional.of(ImportDoubt.warning(
                         -1,
                         "the lines above the header name the currency " + UnreadableRow.quote(units.get(0))
                                 + ", but the rows are credited in " + reader.asset()));
@@ -72,16 +72,16 @@ record MoneyDoubts(Sheet sheet, RowReader reader, IncomingRows incoming) {
     }
 
     /** Finds a customer's row whose only amount is in this column. It is a payment, or the recall of one. */
-    Optional<Doubt> missedAmounts(final int index, final List<Line> withoutAmount) {
+    Optional<ImportDoubt> missedAmounts(final int index, final List<Line> withoutAmount) {
         return withoutAmount.stream()
                 .filter(line -> Cells.isMoney(line.cell(index)) && Cells.isNonZero(line.cell(index)))
                 .findFirst()
-                .map(line -> Doubt.stopping(
+                .map(line -> ImportDoubt.stopping(
                         index,
                         incoming.question(index, line, "that row's missing amount", "amount", "credit", "debit")));
     }
 
-    Optional<Doubt> amounts(final int index) {
+    Optional<ImportDoubt> amounts(final int index) {
         if (!sheet.isMostly(index, Cells::isNumber) || !mayBeMoney(index)) {
             return Optional.empty();
         }

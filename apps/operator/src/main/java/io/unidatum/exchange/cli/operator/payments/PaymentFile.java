@@ -18,7 +18,7 @@ public record PaymentFile(
         String headings,
         List<ColumnReport> columns,
         List<PaymentRow> rows,
-        List<Doubt> doubts,
+        List<ImportDoubt> doubts,
         BigDecimal closing) {
     public static final int MAX_BYTES = 2 * 1024 * 1024;
     public static final int MAX_ROWS = 10_000;

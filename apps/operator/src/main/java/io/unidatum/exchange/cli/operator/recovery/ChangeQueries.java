@@ -12,7 +12,7 @@ final class ChangeQueries {
             UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control)""";
 
     /**
-     * Selects the columns of {@link Change} for all that has happened after the sequence {@code %1$s}. It leaves out
+     * Selects the columns of {@link RecordedChange} for all that has happened after the sequence {@code %1$s}. It leaves out
      * the events whose loss is harmless, those that the exchange repeats by itself, and a status that came with other
      * events, as that of all markets does. Newer columns are read as JSON, because the database of an earlier
      * release lacks them.
@@ -47,7 +47,7 @@ final class ChangeQueries {
             FROM withdrawals w WHERE ended_sequence > %1$s OR state = 1 AND requested_sequence > %1$s
             """;
 
-    /** The latest deposit instructions of each asset, as a {@link Change}. */
+    /** The latest deposit instructions of each asset, as a {@link RecordedChange}. */
     static final String INSTRUCTIONS = """
             SELECT DISTINCT ON (asset_id) 0::bigint, changed_at, 'DepositInstructions', NULL::bigint,
               jsonb_build_object('assetId', asset_id, 'text', text) AS details

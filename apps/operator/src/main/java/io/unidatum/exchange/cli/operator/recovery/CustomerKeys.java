@@ -26,7 +26,7 @@ public record CustomerKeys(Connection connection) {
     public record Key(long id, long account, long generation, int permissions) {}
 
     /** Whether a change of a key was its owner's, and not an operator's. */
-    public static boolean isOwners(final Change key) {
+    public static boolean isOwners(final RecordedChange key) {
         return Math.abs(key.number("generation") - key.time().getEpochSecond()) < GENERATION_TOLERANCE_S;
     }
 

@@ -116,7 +116,7 @@ public final class LoginComparison {
         Sql.each(
                 restored,
                 ChangeQueries.LOGINS + " AND account = ANY (?)",
-                row -> logins.put(row.getLong(1), Change.json(row, 2)),
+                row -> logins.put(row.getLong(1), RecordedChange.json(row, 2)),
                 ids);
         return logins;
     }

@@ -115,13 +115,13 @@ public record ReplacedDatabase(
     }
 
     /** Returns the changes after a sequence, and those that have none. */
-    List<Change> changesAfter(final long after) throws SQLException {
+    List<RecordedChange> changesAfter(final long after) throws SQLException {
         try (Connection connection = database.getConnection()) {
             final String query = isExtract
                     ? "SELECT sequence, occurred_at, event, account_id, details FROM saved_changes" + ofThisExtract()
                             + " AND (sequence = 0 OR sequence > " + after + ")"
                     : ChangeQueries.changes(connection, after);
-            return Sql.list(connection, query, Change::read);
+            return Sql.list(connection, query, RecordedChange::read);
         }
     }
 
@@ -133,7 +133,7 @@ public record ReplacedDatabase(
         try (Connection connection = database.getConnection()) {
             connection.setAutoCommit(false);
             stream(connection, query, row -> {
-                logins.put(row.getLong(1), Change.json(row, 2));
+                logins.put(row.getLong(1), RecordedChange.json(row, 2));
                 if (logins.size() == FETCH_SIZE) {
                     consumer.accept(logins);
                     logins.clear();

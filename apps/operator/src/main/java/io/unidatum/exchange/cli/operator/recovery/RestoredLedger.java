@@ -60,8 +60,8 @@ public record RestoredLedger(Connection connection) {
                 AND EXISTS (SELECT FROM withdrawals paid WHERE paid.asset_id = w.asset_id AND paid.state = 2))
             ORDER BY withdrawal_id""".formatted(ChangeQueries.CHAIN_ASSETS);
 
-    private static final Comparator<Change> OLDEST_FIRST =
-            Comparator.comparing(Change::time).thenComparing(Change::sequence);
+    private static final Comparator<RecordedChange> OLDEST_FIRST =
+            Comparator.comparing(RecordedChange::time).thenComparing(RecordedChange::sequence);
 
     /** Whether a ledger adapter has created the tables that a recovery needs. */
     public boolean isMigrated() throws SQLException {
@@ -93,14 +93,14 @@ public record RestoredLedger(Connection connection) {
      * Returns the changes that this ledger may lack, oldest first. Of several changes of one thing, only the last is
      * returned. The debits of earlier recoveries are left out, because their withdrawals are debited again.
      */
-    public List<Change> changesOf(final List<ReplacedDatabase> replaced) throws SQLException {
-        final Map<List<Object>, Change> latest = new HashMap<>();
+    public List<RecordedChange> changesOf(final List<ReplacedDatabase> replaced) throws SQLException {
+        final Map<List<Object>, RecordedChange> latest = new HashMap<>();
         for (final ReplacedDatabase each : replaced) {
             final Map<List<Object>, Integer> repetitions = new HashMap<>();
-            for (final Change change : changesOf(each)) {
+            for (final RecordedChange change : changesOf(each)) {
                 final List<Object> key = key(change);
                 // Equal adjustments in one database add up. Those in a later one are the repairs of the earlier ones.
-                final int number = change.is(Change.BALANCE) ? repetitions.merge(key, 1, Integer::sum) : 0;
+                final int number = change.is(RecordedChange.BALANCE) ? repetitions.merge(key, 1, Integer::sum) : 0;
                 latest.merge(List.of(key, number), change, BinaryOperator.maxBy(OLDEST_FIRST));
             }
         }
@@ -111,19 +111,19 @@ public record RestoredLedger(Connection connection) {
      * Returns one database's changes. The number of a lost sub-account may be given to another firm, so its money goes
      * to its master, and its other changes are left out.
      */
-    private List<Change> changesOf(final ReplacedDatabase replaced) throws SQLException {
-        final List<Change> changes = new ArrayList<>();
+    private List<RecordedChange> changesOf(final ReplacedDatabase replaced) throws SQLException {
+        final List<RecordedChange> changes = new ArrayList<>();
         final long common = Sql.number(connection, LAST_COMMON, replaced.sequence(), replaced.journalTime());
-        for (final Change change : replaced.changesAfter(common)) {
+        for (final RecordedChange change : replaced.changesAfter(common)) {
             final long firm = change.number("firm");
-            if (change.is(Change.BALANCE)
+            if (change.is(RecordedChange.BALANCE)
                     && DEBIT.matcher(change.text("reason")).matches()) {
                 continue;
             }
             if (firm == 0 || Sql.is(connection, HAS_SUB_ACCOUNT, change.account(), firm)) {
                 changes.add(change);
-            } else if (change.is(Change.DEPOSIT) || change.is(Change.BALANCE) || change.is(Change.WITHDRAWAL)) {
-                changes.add(new Change(change.sequence(), change.time(), change.event(), firm, change.details()));
+            } else if (change.is(RecordedChange.DEPOSIT) || change.is(RecordedChange.BALANCE) || change.is(RecordedChange.WITHDRAWAL)) {
+                changes.add(new RecordedChange(change.sequence(), change.time(), change.event(), firm, change.details()));
             }
         }
         changes.sort(OLDEST_FIRST);
@@ -146,11 +146,11 @@ public record RestoredLedger(Connection connection) {
                         Repair.admin("end-withdrawal", row.getLong(1), "--completed=REFERENCE")));
     }
 
-    private static List<Object> key(final Change change) {
+    private static List<Object> key(final RecordedChange change) {
         final ObjectNode subject = change.subject();
-        if (change.is(Change.BALANCE)) {
+        if (change.is(RecordedChange.BALANCE)) {
             subject.put("reference", change.text("reference"));
-        } else if (change.is(Change.WITHDRAWAL)) {
+        } else if (change.is(RecordedChange.WITHDRAWAL)) {
             // A payment stays made, whatever became of its withdrawal after an earlier restore.
             subject.put("isPaid", change.number("state") == WithdrawalState.COMPLETED.value());
         } else {
@@ -160,44 +160,44 @@ public record RestoredLedger(Connection connection) {
     }
 
     /** Returns this ledger's last change of the same thing. */
-    public Optional<Change> latestLike(final Change change) throws SQLException {
-        if (change.is(Change.INSTRUCTIONS)) {
-            return Sql.list(connection, ChangeQueries.INSTRUCTIONS, Change::read).stream()
+    public Optional<RecordedChange> latestLike(final RecordedChange change) throws SQLException {
+        if (change.is(RecordedChange.INSTRUCTIONS)) {
+            return Sql.list(connection, ChangeQueries.INSTRUCTIONS, RecordedChange::read).stream()
                     .filter(own -> own.subject().equals(change.subject()))
                     .findAny();
         }
-        final List<Change> latest = audited(change, change.subject(), 1);
-        if (latest.isEmpty() && change.is(Change.PRINCIPAL)) {
-            return Optional.ofNullable(Sql.find(connection, FIRST_OPERATOR, Change::read, change.text("publicKey")));
+        final List<RecordedChange> latest = audited(change, change.subject(), 1);
+        if (latest.isEmpty() && change.is(RecordedChange.PRINCIPAL)) {
+            return Optional.ofNullable(Sql.find(connection, FIRST_OPERATOR, RecordedChange::read, change.text("publicKey")));
         }
         return latest.stream().findFirst();
     }
 
     /** Whether this ledger has the change itself, or a later one of the same thing. */
-    public boolean isSuperseded(final Change change) throws SQLException {
+    public boolean isSuperseded(final RecordedChange change) throws SQLException {
         return latestLike(change).filter(own -> isSince(own, change)).isPresent();
     }
 
     /** Whether an account was given the same status at that time or later. It may have been unblocked since. */
-    public boolean hasHadStatus(final Change account) throws SQLException {
+    public boolean hasHadStatus(final RecordedChange account) throws SQLException {
         return audited(account, account.fields("status"), 1).stream().anyMatch(own -> isSince(own, account));
     }
 
     /** Whether this ledger has an adjustment or move a number of times, at that time or later. */
-    public boolean hasBalanceChange(final Change change, final int times) throws SQLException {
-        final List<Change> own = audited(change, change.subject(), times);
+    public boolean hasBalanceChange(final RecordedChange change, final int times) throws SQLException {
+        final List<RecordedChange> own = audited(change, change.subject(), times);
         return own.size() == times && own.stream().allMatch(each -> isSince(each, change));
     }
 
     /** Returns how many of the changes equal an adjustment or move, from that one on. */
-    public static int repetitions(final Change change, final List<Change> changes) {
+    public static int repetitions(final RecordedChange change, final List<RecordedChange> changes) {
         return (int) changes.stream()
                 .filter(other -> other.is(change.event()) && other.account() == change.account())
                 .filter(other -> isSince(other, change) && other.subject().equals(change.subject()))
                 .count();
     }
 
-    public boolean hasDeposit(final Change deposit) throws SQLException {
+    public boolean hasDeposit(final RecordedChange deposit) throws SQLException {
         return Sql.is(
                 connection,
                 "SELECT EXISTS (SELECT FROM deposits WHERE deposit_id = decode(?, 'hex'))",
@@ -209,7 +209,7 @@ public record RestoredLedger(Connection connection) {
     }
 
     /** Returns a withdrawal's state in this ledger; empty if it has no such withdrawal. */
-    public Optional<WithdrawalState> stateOf(final Change withdrawal) throws SQLException {
+    public Optional<WithdrawalState> stateOf(final RecordedChange withdrawal) throws SQLException {
         return Optional.ofNullable(Sql.find(
                 connection,
                 WITHDRAWAL_STATE,
@@ -220,7 +220,7 @@ public record RestoredLedger(Connection connection) {
     }
 
     /** Whether a lost withdrawal has been debited from its account. */
-    public boolean isDebited(final Change withdrawal) throws SQLException {
+    public boolean isDebited(final RecordedChange withdrawal) throws SQLException {
         return Sql.is(connection, IS_DEBITED, withdrawal.account(), debitReason(withdrawal.number("id"), ""));
     }
 
@@ -233,18 +233,18 @@ public record RestoredLedger(Connection connection) {
         return PAID.formatted(withdrawalId) + payment.substring(0, Math.min(payment.length(), DIGITS_IN_REASON));
     }
 
-    private List<Change> audited(final Change change, final ObjectNode fields, final int limit) throws SQLException {
+    private List<RecordedChange> audited(final RecordedChange change, final ObjectNode fields, final int limit) throws SQLException {
         final String account = change.account() == 0 ? "account_id IS NULL" : "account_id = " + change.account();
         return Sql.list(
                 connection,
                 AUDITED + account + " ORDER BY sequence DESC LIMIT ?",
-                Change::read,
+                RecordedChange::read,
                 change.event(),
                 fields.toString(),
                 limit);
     }
 
-    private static boolean isSince(final Change change, final Change other) {
+    private static boolean isSince(final RecordedChange change, final RecordedChange other) {
         return !change.time().isBefore(other.time());
     }
 }

@@ -181,7 +181,7 @@ class PayingByHandTest {
         final WithdrawalView terms =
                 new WithdrawalView(id, 1006, USD, 1, 0, "DE03", WithdrawalState.HELD, "", "", 0, 0, 1, "", "");
         return new Payability(() -> ledger)
-                .obstacles(List.of(new OpenWithdrawal(terms, "USD", status, sequence)))
+                .obstacles(List.of(new ClusterWithdrawal(terms, "USD", status, sequence)))
                 .get(id);
     }
 

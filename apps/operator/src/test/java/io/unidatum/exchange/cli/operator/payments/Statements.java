@@ -43,7 +43,7 @@ final class Statements {
                 .collect(Collectors.toSet());
         return file.doubts().stream()
                 .filter(doubt -> doubt.stops(credited) == stopping)
-                .map(Doubt::text)
+                .map(ImportDoubt::text)
                 .toList();
     }
 }

@@ -29,18 +29,18 @@ class RestoredLedgerTest {
                 AUDIT.formatted(1, "BalanceChanged", 1001, REFUND) + AUDIT.formatted(2, "BalanceChanged", 1001, REFUND);
         final String repair = AUDIT.formatted(3, "BalanceChanged", 1001, REFUND);
 
-        assertThat(changesOf(first, repair)).extracting(Change::sequence).containsExactly(2L, 3L);
+        assertThat(changesOf(first, repair)).extracting(RecordedChange::sequence).containsExactly(2L, 3L);
     }
 
     @Test
     void shouldGiveALostSubAccountsMoneyToItsFirmAndNothingToTheNumbersNewOwner() throws SQLException {
         postgres.execute(restored, SUB_ACCOUNT.formatted(1002));
 
-        final List<Change> changes = changesOf(SUB_ACCOUNT.formatted(1001)
+        final List<RecordedChange> changes = changesOf(SUB_ACCOUNT.formatted(1001)
                 + AUDIT.formatted(1, "BalanceChanged", 2000000001, REFUND)
                 + AUDIT.formatted(2, "AccountChanged", 2000000001, "{\"status\": \"BLOCKED\"}"));
 
-        assertThat(changes).extracting(Change::account).containsExactly(1001L);
+        assertThat(changes).extracting(RecordedChange::account).containsExactly(1001L);
     }
 
     @Test
@@ -66,7 +66,7 @@ class RestoredLedgerTest {
     }
 
     /** Takes the SQL that fills each replaced database. */
-    private List<Change> changesOf(final String... contents) throws SQLException {
+    private List<RecordedChange> changesOf(final String... contents) throws SQLException {
         final List<ReplacedDatabase> replaced = new ArrayList<>();
         for (final String content : contents) {
             final String database = postgres.createDatabase();

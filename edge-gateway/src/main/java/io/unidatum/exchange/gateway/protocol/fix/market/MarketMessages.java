@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.core.market.FeedMessage.Levels;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.SideChange;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.sbe.common.Side;
@@ -48,7 +48,7 @@ final class MarketMessages {
     private MarketMessages() {}
 
     /** Encodes a one-off snapshot of the requested levels and trades. */
-    static Message snapshot(final MarketRequest request, final Instrument instrument, final LiveMarket market) {
+    static Message snapshot(final MarketRequest request, final InstrumentInfo instrument, final LiveMarket market) {
         final Message message = book(request, instrument, market);
         if (request.hasTrades()) {
             for (final FeedMessage.Trade trade : market.latestTrades(MarketHub.SNAPSHOT_TRADES)) {
@@ -59,7 +59,7 @@ final class MarketMessages {
     }
 
     /** Encodes a snapshot of the requested book levels. */
-    static Message book(final MarketRequest request, final Instrument instrument, final LiveMarket market) {
+    static Message book(final MarketRequest request, final InstrumentInfo instrument, final LiveMarket market) {
         final Message message = new MarketDataSnapshotFullRefresh();
         message.setString(MDReqID.FIELD, request.id());
         message.setString(Symbol.FIELD, instrument.compactSymbol());

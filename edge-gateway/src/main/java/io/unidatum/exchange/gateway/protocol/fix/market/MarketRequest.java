@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.api.KnownNames;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ record MarketRequest(
         boolean hasBids,
         boolean hasAsks,
         boolean hasTrades,
-        List<Instrument> instruments) {
+        List<InstrumentInfo> instruments) {
     /** Maximum depth that the feed provides. */
     static final int MAX_DEPTH = 1_000;
 
@@ -113,12 +113,12 @@ record MarketRequest(
         return types.toString();
     }
 
-    private static List<Instrument> instruments(final Message message, final InstrumentDirectory known)
+    private static List<InstrumentInfo> instruments(final Message message, final InstrumentDirectory known)
             throws FieldNotFound, RequestRejected {
-        final List<Instrument> found = new ArrayList<>();
+        final List<InstrumentInfo> found = new ArrayList<>();
         for (final Group group : message.getGroups(NoRelatedSym.FIELD)) {
             final String symbol = group.getString(Symbol.FIELD);
-            final Instrument instrument = known.find(symbol);
+            final InstrumentInfo instrument = known.find(symbol);
             if (instrument == null) {
                 final String cause = Objects.requireNonNullElse(
                         known.ambiguity(symbol),

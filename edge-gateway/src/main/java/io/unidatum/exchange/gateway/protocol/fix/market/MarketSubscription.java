@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketFollower;
 import io.unidatum.exchange.gateway.core.market.SideChange;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ import quickfix.Message;
 final class MarketSubscription implements MarketFollower {
     private final FixClient client;
     private final MarketRequest request;
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final LiveMarket market;
     private final Consumer<MarketSubscription> behind;
     private final SharedEntries shared;
@@ -34,7 +34,7 @@ final class MarketSubscription implements MarketFollower {
     MarketSubscription(
             final FixClient client,
             final MarketRequest request,
-            final Instrument instrument,
+            final InstrumentInfo instrument,
             final LiveMarket market,
             final SharedEntries shared,
             final Consumer<MarketSubscription> behind) {
@@ -62,7 +62,7 @@ final class MarketSubscription implements MarketFollower {
         return request;
     }
 
-    Instrument instrument() {
+    InstrumentInfo instrument() {
         return instrument;
     }
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class MarketSubscriptions {
     }
 
     private void snapshot(final FixClient client, final MarketRequest request) throws RequestRejected {
-        for (final Instrument instrument : request.instruments()) {
+        for (final InstrumentInfo instrument : request.instruments()) {
             final LiveMarket market = hub.market(instrument.instrumentId());
             if (!market.book().isKnown()) {
                 throw new RequestRejected(
@@ -93,7 +93,7 @@ final class MarketSubscriptions {
                     "a session may follow " + maxSubscriptions + " symbols, counted for each request: end some first");
         }
         final List<MarketSubscription> made = new ArrayList<>();
-        for (final Instrument instrument : request.instruments()) {
+        for (final InstrumentInfo instrument : request.instruments()) {
             made.add(new MarketSubscription(
                     client, request, instrument, hub.market(instrument.instrumentId()), shared, this::onBehind));
         }

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +40,7 @@ final class SymbolList {
             throws FieldNotFound, IncorrectTagValue {
         final Message message = new SecurityList();
         message.setString(SecurityReqID.FIELD, request.getString(SecurityReqID.FIELD));
-        for (final Instrument instrument : wanted(request, instruments)) {
+        for (final InstrumentInfo instrument : wanted(request, instruments)) {
             final Group group = new Group(NoRelatedSym.FIELD, Symbol.FIELD, ORDER);
             group.setString(Symbol.FIELD, instrument.compactSymbol());
             group.setString(Currency.FIELD, instrument.quote());
@@ -53,7 +53,7 @@ final class SymbolList {
         return message;
     }
 
-    private static List<Instrument> wanted(final Message request, final InstrumentDirectory instruments)
+    private static List<InstrumentInfo> wanted(final Message request, final InstrumentDirectory instruments)
             throws FieldNotFound, IncorrectTagValue {
         final int type = request.getInt(SecurityListRequestType.FIELD);
         if (type == SecurityListRequestType.ALL_SECURITIES) {
@@ -67,10 +67,10 @@ final class SymbolList {
     }
 
     /** Returns the market that a request's Symbol (55) names. */
-    static Instrument named(final Message request, final InstrumentDirectory instruments)
+    static InstrumentInfo named(final Message request, final InstrumentDirectory instruments)
             throws FieldNotFound, IncorrectTagValue {
         final String symbol = request.getString(Symbol.FIELD);
-        final Instrument instrument = instruments.find(symbol);
+        final InstrumentInfo instrument = instruments.find(symbol);
         if (instrument == null) {
             throw new IncorrectTagValue(
                     Symbol.FIELD,

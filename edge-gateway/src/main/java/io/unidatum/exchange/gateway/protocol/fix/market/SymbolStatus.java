@@ -1,8 +1,8 @@
 package io.unidatum.exchange.gateway.protocol.fix.market;
 
 import io.unidatum.exchange.gateway.api.Times;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
@@ -27,7 +27,7 @@ final class SymbolStatus {
             throw new IncorrectTagValue(
                     SubscriptionRequestType.FIELD, String.valueOf(type), "must be 0: a status is sent once");
         }
-        final Instrument instrument = SymbolList.named(request, instruments);
+        final InstrumentInfo instrument = SymbolList.named(request, instruments);
         final Message message = new SecurityStatus();
         message.setString(SecurityStatusReqID.FIELD, request.getString(SecurityStatusReqID.FIELD));
         message.setString(Symbol.FIELD, instrument.compactSymbol());
@@ -36,9 +36,9 @@ final class SymbolStatus {
         return message;
     }
 
-    private static String text(final Instrument instrument) {
+    private static String text(final InstrumentInfo instrument) {
         if (instrument.isListed()) {
-            return Instrument.name(instrument.status());
+            return InstrumentInfo.name(instrument.status());
         }
         if (instrument.isDelisted()) {
             return "delisted";
@@ -47,7 +47,7 @@ final class SymbolStatus {
         return opensAtNs == 0 ? "announced" : "announced, opens at " + Times.text(opensAtNs);
     }
 
-    private static int tradingStatus(final Instrument instrument) {
+    private static int tradingStatus(final InstrumentInfo instrument) {
         if (!instrument.isListed()) {
             return SecurityTradingStatus.NOT_AVAILABLE_FOR_TRADING;
         }

@@ -13,7 +13,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
@@ -96,7 +96,7 @@ record OrderChanges(Core core) {
             final RequestTime time,
             final Changes.Change change,
             final Found found) {
-        final Instrument instrument = instrument(message);
+        final InstrumentInfo instrument = instrument(message);
         if (instrument != null) {
             OrderEntry.requireMarket(found.known(), instrument);
         }
@@ -393,7 +393,7 @@ record OrderChanges(Core core) {
         return OrderRef.of(Long.parseLong(text));
     }
 
-    private Instrument instrument(final Message message) {
+    private InstrumentInfo instrument(final Message message) {
         return message.getOptionalString(Symbol.FIELD)
                 .map(core.instruments()::require)
                 .orElse(null);
@@ -404,7 +404,7 @@ record OrderChanges(Core core) {
         if (known == null) {
             return;
         }
-        final Instrument instrument = instrument(message);
+        final InstrumentInfo instrument = instrument(message);
         if (instrument != null && !instrument.symbol().equals(known.symbol())) {
             throw other("Symbol (55)", known.compactSymbol());
         }

@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
-import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
@@ -55,7 +55,7 @@ final class OrderLists {
         final List<Group> entries = message.getGroups(NoOrders.FIELD);
         final String name = message.getString(Tags.CLIENT_LIST_ID);
         final RequestTime time = session.times().ofOrder(message);
-        final Placement placement;
+        final PlacementRequest placement;
         try {
             placement = once.placement(read(message, entries, name));
             session.claimIds(message, placement);
@@ -80,7 +80,7 @@ final class OrderLists {
             RequestTime time,
             String name,
             Alias alias,
-            Placement placement)
+            PlacementRequest placement)
             implements PendingPlacement.Handler, IdempotentOrders.Request {
         @Override
         public Caller caller() {

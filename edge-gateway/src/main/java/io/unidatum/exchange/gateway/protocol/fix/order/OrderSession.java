@@ -6,9 +6,9 @@ import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.account.Following;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.EarlierOrders;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
-import io.unidatum.exchange.gateway.core.orders.Placement;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.ReportWriter;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
@@ -110,7 +110,7 @@ final class OrderSession {
     }
 
     /** Admits the ClOrdIDs of new orders. The cluster knows only the ids under which orders were placed. */
-    void claimIds(final Message message, final Placement placement) {
+    void claimIds(final Message message, final PlacementRequest placement) {
         // A repeated order may be the one that a replace has named so, and is looked up instead.
         if (Repetition.of(message) != Repetition.NONE) {
             return;
@@ -257,7 +257,7 @@ final class OrderSession {
     CommandOrigin origin(final String kind, final String name) {
         // An Idempotency-Key cannot contain a line feed, so these ids never collide with REST's.
         return CommandOrigin.ofSession(
-                client.caller(), RequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
+                client.caller(), GatewayRequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
     }
 
     /** Sends a response and marks its request as settled. */
@@ -280,7 +280,7 @@ final class OrderSession {
     }
 
     /** Finds the open or closed orders that have a request's client ids. An empty result guarantees that none exist. */
-    CompletableFuture<List<OrderRecord>> find(final Placement placement) {
+    CompletableFuture<List<OrderRecord>> find(final PlacementRequest placement) {
         return earlier.find(client.caller().account(), placement);
     }
 

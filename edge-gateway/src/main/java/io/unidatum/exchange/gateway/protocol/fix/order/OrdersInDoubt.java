@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
-import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,11 +28,11 @@ final class OrdersInDoubt {
         }
     }
 
-    void add(final Placement placement, final long clusterTimeNs) {
+    void add(final PlacementRequest placement, final long clusterTimeNs) {
         placement.orders().forEach(order -> client.note(PREFIX + order.clientOrderId(), Long.toString(clusterTimeNs)));
     }
 
-    void remove(final Placement placement) {
+    void remove(final PlacementRequest placement) {
         placement.orders().stream()
                 .filter(order -> contains(order.clientOrderId()))
                 .forEach(order -> client.note(PREFIX + order.clientOrderId(), null));

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
-import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -46,7 +46,7 @@ final class PendingPlacement {
 
     private final OrderSession session;
     private final Repetition repetition;
-    private final Placement placement;
+    private final PlacementRequest placement;
     private final RequestTime time;
     private final Handler handler;
     private final long receivedNs;
@@ -82,7 +82,7 @@ final class PendingPlacement {
             final OrderSession session,
             final Message message,
             final RequestTime time,
-            final Placement placement,
+            final PlacementRequest placement,
             final Handler handler) {
         this.session = session;
         this.time = time;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
-import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -32,7 +32,7 @@ final class SingleOrders {
     void place(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final RequestTime time = session.times().ofOrder(message);
-        final Placement placement;
+        final PlacementRequest placement;
         try {
             placement = once.placement(reader.read(message));
             session.claimIds(message, placement);
@@ -50,7 +50,7 @@ final class SingleOrders {
             int number,
             Message message,
             RequestTime time,
-            Placement placement)
+            PlacementRequest placement)
             implements PendingPlacement.Handler {
         @Override
         public CompletableFuture<IdempotentOrders.Outcome> send() {

@@ -4,7 +4,7 @@ import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
-import io.unidatum.exchange.gateway.core.orders.Placement;
+import io.unidatum.exchange.gateway.core.orders.PlacementRequest;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.protocol.OrderTypes;
 import java.util.ArrayDeque;
@@ -41,7 +41,7 @@ final class UnreportedOrders {
     private long silentSinceNs;
 
     private record Pending(
-            Placement placement, CompletableFuture<IdempotentOrders.Outcome> outcome, BooleanSupplier isSent) {
+            PlacementRequest placement, CompletableFuture<IdempotentOrders.Outcome> outcome, BooleanSupplier isSent) {
         String name() {
             return placement.orders().get(0).clientOrderId();
         }
@@ -71,7 +71,7 @@ final class UnreportedOrders {
 
     /** Tracks a placement. {@code isSent} stays false if it ends during the lookup of an earlier attempt. */
     void add(
-            final Placement placement,
+            final PlacementRequest placement,
             final CompletableFuture<IdempotentOrders.Outcome> outcome,
             final BooleanSupplier isSent) {
         if (awaitingReport.isEmpty()) {
@@ -82,7 +82,7 @@ final class UnreportedOrders {
     }
 
     /** Forgets a placement whose unknown outcome has been resolved. */
-    void remove(final Placement placement) {
+    void remove(final PlacementRequest placement) {
         awaitingReport.values().removeIf(order -> order.placement() == placement);
     }
 

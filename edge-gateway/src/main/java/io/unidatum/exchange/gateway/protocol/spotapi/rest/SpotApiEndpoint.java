@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
-import io.unidatum.exchange.gateway.core.orders.RequestId;
+import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
 import io.unidatum.exchange.gateway.protocol.rest.Reply;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
@@ -53,7 +53,7 @@ public final class SpotApiEndpoint implements MountedApi {
             final byte[] body,
             final Turn turn,
             final long notBeforeMs,
-            final Consumer<RequestId> onCommand) {
+            final Consumer<GatewayRequestId> onCommand) {
         final boolean inMicroseconds = Timestamp.isMicroseconds(http.getHeader("X-MBX-TIME-UNIT"));
         final String accepted = http.getHeader("Accept");
         if (accepted != null && accepted.contains("application/sbe") && !accepted.contains("json")) {

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import io.unidatum.exchange.gateway.core.history.AggregateTrade;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
 
 /**
@@ -12,7 +12,7 @@ import io.unidatum.exchange.gateway.protocol.spotapi.TradeJson;
 final class AggregateTopic extends LiveTopic {
     private AggregateTrade pending;
 
-    AggregateTopic(final String name, final Instrument instrument) {
+    AggregateTopic(final String name, final InstrumentInfo instrument) {
         super(name, instrument);
     }
 

@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.List;
@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Streams the rolling average price whenever it changes. */
 final class AverageTopic extends PollingTopic<Long> {
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final LiveMarket market;
     private final TradingHistory history;
     private Long lastPublished;
 
-    AverageTopic(final String name, final Instrument instrument, final Core core) {
+    AverageTopic(final String name, final InstrumentInfo instrument, final Core core) {
         super(name, TICKS_PER_SECOND, core.markets().loop());
         this.instrument = instrument;
         this.market = core.markets().hub().market(instrument.instrumentId());

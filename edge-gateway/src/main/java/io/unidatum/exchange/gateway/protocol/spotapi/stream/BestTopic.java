@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.SpotMarketJson;
 
 /** Streams the best bid and ask whenever a price or quantity changes. */
@@ -11,7 +11,7 @@ final class BestTopic extends LiveTopic {
     private final LiveMarket market;
     private ObjectNode lastPublished;
 
-    BestTopic(final String name, final Instrument instrument, final LiveMarket market) {
+    BestTopic(final String name, final InstrumentInfo instrument, final LiveMarket market) {
         super(name, instrument);
         this.market = market;
     }

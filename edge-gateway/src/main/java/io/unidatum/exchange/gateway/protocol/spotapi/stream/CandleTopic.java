@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.Candle;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.List;
@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Streams the current candle and each closed candle, from the same source as REST. */
 final class CandleTopic extends PollingTopic<List<Candle>> {
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final CandleInterval interval;
     private final TradingHistory history;
     private Candle lastPublished;
 
-    CandleTopic(final String name, final Instrument instrument, final CandleInterval interval, final Core core) {
+    CandleTopic(final String name, final InstrumentInfo instrument, final CandleInterval interval, final Core core) {
         super(
                 name,
                 (interval == CandleInterval.SECOND ? 1 : 2) * TICKS_PER_SECOND,

@@ -2,22 +2,22 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.core.market.BookSide;
+import io.unidatum.exchange.gateway.core.market.BestLevels;
 import io.unidatum.exchange.gateway.core.market.DepthChanges;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import java.util.Map;
 
 /** Periodically streams the changed levels of the full book. */
 final class ChangesTopic extends Topic {
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
     private final LiveMarket market;
     private final int ticks;
     private final DepthChanges changes;
 
-    ChangesTopic(final String name, final Instrument instrument, final LiveMarket market, final int ticks) {
+    ChangesTopic(final String name, final InstrumentInfo instrument, final LiveMarket market, final int ticks) {
         super(name);
         this.instrument = instrument;
         this.market = market;
@@ -72,7 +72,7 @@ final class ChangesTopic extends Topic {
         }
     }
 
-    private static boolean repeatLevel(final ArrayNode list, final BookSide side, final Map<Long, Long> changed) {
+    private static boolean repeatLevel(final ArrayNode list, final BestLevels side, final Map<Long, Long> changed) {
         final FeedMessage.Levels best = side.top(changed.size() + 1);
         for (int i = 0; i < best.prices().length; i++) {
             if (!changed.containsKey(best.prices()[i])) {

@@ -2,21 +2,21 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A stream that follows one market's messages, and publishes after each batch of them instead of on a timer. */
 abstract class LiveTopic extends Topic {
     private final List<JsonNode> collected = new ArrayList<>();
-    private final Instrument instrument;
+    private final InstrumentInfo instrument;
 
-    LiveTopic(final String name, final Instrument instrument) {
+    LiveTopic(final String name, final InstrumentInfo instrument) {
         super(name);
         this.instrument = instrument;
     }
 
-    final Instrument instrument() {
+    final InstrumentInfo instrument() {
         return instrument;
     }
 

@@ -44,7 +44,7 @@ final class StreamClient implements Topic.Listener {
     }
 
     @Override
-    public void send(final Broadcast broadcast) {
+    public void send(final StreamBroadcast broadcast) {
         socket.sendFrames(broadcast.frames(isCombined, socket.inMicroseconds()));
     }
 

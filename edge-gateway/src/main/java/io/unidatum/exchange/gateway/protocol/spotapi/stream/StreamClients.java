@@ -94,7 +94,7 @@ public final class StreamClients {
 
     /** Sends a shutdown notice to all clients and closes their sockets. */
     public void close() {
-        final Broadcast message = new Broadcast(List.of(new Message("!serverShutdown", shutdown())));
+        final StreamBroadcast message = new StreamBroadcast(List.of(new Message("!serverShutdown", shutdown())));
         for (final StreamClient client : List.copyOf(clients)) {
             client.send(message);
             client.socket().goAway();

@@ -6,7 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.SpotMarketJson;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /** Streams changed 24-hour tickers once a second, for one market or for all. */
 final class TickerTopic extends Topic {
-    private final Supplier<List<Instrument>> instruments;
+    private final Supplier<List<InstrumentInfo>> instruments;
     private final MarketHub markets;
     private final boolean isList;
     private final boolean isMini;
@@ -25,7 +25,7 @@ final class TickerTopic extends Topic {
 
     TickerTopic(
             final String name,
-            final Supplier<List<Instrument>> instruments,
+            final Supplier<List<InstrumentInfo>> instruments,
             final MarketHub markets,
             final boolean isList,
             final boolean isMini) {
@@ -47,7 +47,7 @@ final class TickerTopic extends Topic {
             return;
         }
         final ArrayNode changed = Json.array();
-        for (final Instrument instrument : instruments.get()) {
+        for (final InstrumentInfo instrument : instruments.get()) {
             final LiveMarket market = markets.market(instrument.instrumentId());
             final FeedMessage.Ticker ticker = market.ticker();
             if (market.hasTicker() && !ticker.equals(lastPublished.put(instrument.instrumentId(), ticker))) {
@@ -59,11 +59,11 @@ final class TickerTopic extends Topic {
         }
     }
 
-    private static ObjectNode mini(final Instrument instrument, final FeedMessage.Ticker ticker) {
+    private static ObjectNode mini(final InstrumentInfo instrument, final FeedMessage.Ticker ticker) {
         return putPrices(event("24hrMiniTicker", instrument), ticker);
     }
 
-    private static ObjectNode full(final Instrument instrument, final FeedMessage.Ticker ticker) {
+    private static ObjectNode full(final InstrumentInfo instrument, final FeedMessage.Ticker ticker) {
         final ObjectNode json = event("24hrTicker", instrument)
                 .put("p", Decimals.text(ticker.lastPrice() - ticker.openPrice()))
                 .put("P", SpotMarketJson.changePercent(ticker))

@@ -3,7 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ abstract class Topic {
 
     /** Sends several messages to all listeners, with one write for each listener. */
     final void publishAll(final List<JsonNode> messages) {
-        final Broadcast broadcast = new Broadcast(
+        final StreamBroadcast broadcast = new StreamBroadcast(
                 messages.stream().map(json -> new Message(name, json)).toList());
         // Sending may close a socket, and so end its subscriptions.
         for (final Listener listener : List.copyOf(listeners)) {
@@ -51,7 +51,7 @@ abstract class Topic {
     }
 
     final void publishTo(final Listener listener, final JsonNode json) {
-        listener.send(new Broadcast(List.of(new Message(name, json))));
+        listener.send(new StreamBroadcast(List.of(new Message(name, json))));
     }
 
     /** Called when a listener subscribes. */
@@ -63,7 +63,7 @@ abstract class Topic {
     /** Releases the topic's resources once it has no listeners. */
     void close() {}
 
-    static ObjectNode event(final String type, final Instrument instrument) {
+    static ObjectNode event(final String type, final InstrumentInfo instrument) {
         return Json.object()
                 .put("e", type)
                 .<ObjectNode>set("E", Timestamp.now())
@@ -72,6 +72,6 @@ abstract class Topic {
 
     /** A recipient of a stream's messages. */
     interface Listener {
-        void send(Broadcast broadcast);
+        void send(StreamBroadcast broadcast);
     }
 }

@@ -3,8 +3,8 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 import java.util.Locale;
 
@@ -46,7 +46,7 @@ final class TopicFactory {
         if (parts[0].startsWith("!")) {
             return ofAll(name);
         }
-        final Instrument instrument = instruments.find(parts[0]);
+        final InstrumentInfo instrument = instruments.find(parts[0]);
         if (instrument == null) {
             return null;
         }
@@ -64,7 +64,7 @@ final class TopicFactory {
         };
     }
 
-    private Topic ofOne(final String name, final Instrument instrument, final String kind) {
+    private Topic ofOne(final String name, final InstrumentInfo instrument, final String kind) {
         for (final CandleInterval interval : CandleInterval.values()) {
             if (kind.equals("kline_" + interval.text())) {
                 return new CandleTopic(name, instrument, interval, core);
@@ -82,7 +82,7 @@ final class TopicFactory {
     }
 
     /** Creates a diff or partial depth stream, with an interval of 1000 ms or 100 ms. */
-    private Topic depth(final String name, final Instrument instrument, final String[] parts) {
+    private Topic depth(final String name, final InstrumentInfo instrument, final String[] parts) {
         final int ticks;
         if (parts.length == 2 || parts[2].equals("1000ms")) {
             ticks = Topic.TICKS_PER_SECOND;

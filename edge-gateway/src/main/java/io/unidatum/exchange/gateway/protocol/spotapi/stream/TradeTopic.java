@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi.stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.view.Instrument;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.spotapi.Decimals;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.sbe.common.Side;
@@ -10,7 +10,7 @@ import io.unidatum.exchange.sbe.common.Side;
 /** Streams each trade of a market. */
 final class TradeTopic extends LiveTopic {
 
-    TradeTopic(final String name, final Instrument instrument) {
+    TradeTopic(final String name, final InstrumentInfo instrument) {
         super(name, instrument);
     }
 

@@ -7,8 +7,8 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.TestHubs;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.fix.session.RecordedClient;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -34,7 +34,7 @@ import quickfix.field.MsgType;
 /** Compares the books, best prices and trades that a FIX client receives with a reference book. */
 class MarketDataServiceTest {
     private static final long ONE = 100_000_000L;
-    private static final Instrument DEC_USD = decUsd(InstrumentStatus.OPEN);
+    private static final InstrumentInfo DEC_USD = decUsd(InstrumentStatus.OPEN);
 
     private final Queue<Runnable> loop = new ConcurrentLinkedQueue<>();
     private final MarketHub hub = TestHubs.withoutOrders();
@@ -219,8 +219,8 @@ class MarketDataServiceTest {
         }
     }
 
-    private static Instrument decUsd(final InstrumentStatus status) {
-        return new Instrument(
+    private static InstrumentInfo decUsd(final InstrumentStatus status) {
+        return new InstrumentInfo(
                 1,
                 "DEC/USD",
                 1,
@@ -233,7 +233,7 @@ class MarketDataServiceTest {
                 1,
                 status,
                 0,
-                Instrument.CollarRules.NONE);
+                InstrumentInfo.CollarRules.NONE);
     }
 
     private static Message message(final String type) {

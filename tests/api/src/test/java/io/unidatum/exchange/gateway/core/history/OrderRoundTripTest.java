@@ -8,8 +8,8 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
-import io.unidatum.exchange.gateway.core.view.Instrument;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
+import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.ledger.OrderCopy;
 import io.unidatum.exchange.protocol.Decimal8;
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 class OrderRoundTripTest {
     private static final int TRIES = 200;
     private static final long ORDER_ID = 7;
-    private static final Instrument INSTRUMENT = new Instrument(
+    private static final InstrumentInfo INSTRUMENT = new InstrumentInfo(
             1,
             "DEC/USD",
             1,
@@ -70,7 +70,7 @@ class OrderRoundTripTest {
             100_000,
             InstrumentStatus.OPEN,
             0,
-            Instrument.CollarRules.NONE);
+            InstrumentInfo.CollarRules.NONE);
     private static final Set<String> LIST = Set.of("listId", "listType", "listSize", "clientListId");
 
     private final UnsafeBuffer first = new UnsafeBuffer(new byte[512]);

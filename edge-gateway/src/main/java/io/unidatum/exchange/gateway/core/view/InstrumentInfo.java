@@ -23,7 +23,7 @@ import java.util.Locale;
  * @param minNotional the smallest value of a new order, units of 10<sup>-8</sup> quote.
  * @param compactSymbol the name in FIX and the spot API; see {@link InstrumentView#compactSymbol()}.
  */
-public record Instrument(
+public record InstrumentInfo(
         int instrumentId,
         String symbol,
         int baseAsset,
@@ -66,7 +66,7 @@ public record Instrument(
     }
 
     /** Creates a listed instrument with the default minimum order value, whose joined name is its own. */
-    public Instrument(
+    public InstrumentInfo(
             final int instrumentId,
             final String symbol,
             final int baseAsset,
@@ -99,8 +99,8 @@ public record Instrument(
                 base + quote);
     }
 
-    public static Instrument of(final InstrumentView view, final ExchangeView exchange) {
-        return new Instrument(
+    public static InstrumentInfo of(final InstrumentView view, final ExchangeView exchange) {
+        return new InstrumentInfo(
                 view.instrumentId(),
                 view.symbol(),
                 view.baseAsset(),
@@ -128,7 +128,7 @@ public record Instrument(
     }
 
     /** Whether another snapshot of this instrument has the same listing, terms and rules, whatever its status. */
-    public boolean hasSameTermsAs(final Instrument other) {
+    public boolean hasSameTermsAs(final InstrumentInfo other) {
         return tickSize == other.tickSize
                 && lotSize == other.lotSize
                 && minNotional == other.minNotional

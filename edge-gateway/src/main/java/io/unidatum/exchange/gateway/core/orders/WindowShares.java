@@ -1,6 +1,6 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import io.unidatum.exchange.gateway.core.share.Reserve;
+import io.unidatum.exchange.gateway.core.share.SlotReserve;
 import java.util.function.IntSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -9,18 +9,18 @@ import java.util.function.LongUnaryOperator;
  * use.
  *
  * <p>Until then, slots are not counted by firm, so a command needs neither a lock nor an allocation. The second half
- * has three parts. A quarter is a {@link Reserve} for the orders of firms that hold little of that reserve. A quarter
+ * has three parts. A quarter is a {@link SlotReserve} for the orders of firms that hold little of that reserve. A quarter
  * is open to commands that are exempt from overload, such as retries. Half is a reserve for commands that reduce risk.
  * Thread safe.
  */
-public final class CommandWindow {
+public final class WindowShares {
     private static final Slots REFUSED = new Slots(Slots.Kind.REFUSED, null);
     private static final Slots COMMON = new Slots(Slots.Kind.COMMON, () -> {});
 
     private final int size;
     private final IntSupplier freeSlots;
-    private final Reserve orderReserve;
-    private final Reserve riskReserve;
+    private final SlotReserve orderReserve;
+    private final SlotReserve riskReserve;
 
     /**
      * The result of {@link #tryTake}.
@@ -45,11 +45,11 @@ public final class CommandWindow {
      * @param freeSlots the room that is left in the cluster client.
      * @param firmOf maps an account to the master whose share it uses.
      */
-    public CommandWindow(final int size, final IntSupplier freeSlots, final LongUnaryOperator firmOf) {
+    public WindowShares(final int size, final IntSupplier freeSlots, final LongUnaryOperator firmOf) {
         this.size = size;
         this.freeSlots = freeSlots;
-        this.orderReserve = new Reserve(size / 4, firmOf);
-        this.riskReserve = new Reserve(size / 2, firmOf);
+        this.orderReserve = new SlotReserve(size / 4, firmOf);
+        this.riskReserve = new SlotReserve(size / 2, firmOf);
     }
 
     /** Whether an account's new orders must be refused. */
@@ -81,7 +81,7 @@ public final class CommandWindow {
         return take(orderReserve, account, commands, isOpen ? COMMON : REFUSED);
     }
 
-    private static Slots take(final Reserve reserve, final long account, final int commands, final Slots otherwise) {
+    private static Slots take(final SlotReserve reserve, final long account, final int commands, final Slots otherwise) {
         final Runnable release = reserve.tryTake(account, commands);
         return release == null ? otherwise : new Slots(Slots.Kind.RESERVED, release);
     }

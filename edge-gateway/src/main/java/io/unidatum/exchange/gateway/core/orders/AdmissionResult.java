@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 /** The result of offering commands to the cluster. After any but {@link #ADMITTED}, none of them has been sent. */
-public enum Admission {
+public enum AdmissionResult {
     ADMITTED,
     /** The caller's API key lacks the permission. */
     NOT_PERMITTED,
@@ -19,6 +19,6 @@ public enum Admission {
     WITHDRAWALS_RATE_LIMITED,
     /** The limit that this kind of command has in {@link CommandLimits} is used up. */
     KIND_RATE_LIMITED,
-    /** The {@link CommandWindow} has no room. */
+    /** The {@link WindowShares} has no room. */
     WINDOW_FULL
 }

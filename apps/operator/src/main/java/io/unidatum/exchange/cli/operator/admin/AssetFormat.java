@@ -12,16 +12,16 @@ import java.util.Locale;
  * @param decimals of its deposits and withdrawals.
  * @param scale the number of coins in one listed unit.
  */
-record AssetDescription(String displayName, int decimals, long scale) {
-    static final AssetDescription DEFAULT = named("");
+record AssetFormat(String displayName, int decimals, long scale) {
+    static final AssetFormat DEFAULT = named("");
 
-    static AssetDescription named(final String displayName) {
-        return new AssetDescription(displayName, ProtocolLimits.MAX_ASSET_DECIMALS, 1);
+    static AssetFormat named(final String displayName) {
+        return new AssetFormat(displayName, ProtocolLimits.MAX_ASSET_DECIMALS, 1);
     }
 
-    static AssetDescription of(final AssetView asset) {
+    static AssetFormat of(final AssetView asset) {
         final String displayName = asset.displayName().equals(asset.name()) ? "" : asset.displayName();
-        return new AssetDescription(displayName, asset.decimals(), asset.scale());
+        return new AssetFormat(displayName, asset.decimals(), asset.scale());
     }
 
     AdminRequest request(final int assetId, final String reason) {

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param clientListId empty if there is none.
  * @param command sends the command under the origin's request id.
  */
-public record Placement(
+public record PlacementRequest(
         List<OrderSpec> orders, String clientListId, Function<CommandOrigin, CompletableFuture<Submission>> command) {
     /** The client order id of the first order, by which earlier attempts are looked up. */
     String clientOrderId() {
@@ -47,7 +47,7 @@ public record Placement(
     boolean mayHavePlaced(final List<OrderRecord> existing) {
         return hasIdsOf(existing)
                 && isList() == (existing.get(0).list().id() != 0)
-                && allMatch(existing, Placement::hasTermsOf);
+                && allMatch(existing, PlacementRequest::hasTermsOf);
     }
 
     private boolean allMatch(final List<OrderRecord> existing, final BiPredicate<OrderSpec, OrderRecord> matches) {

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
  *
  * @param sequence the sequence of the state that it was read from.
  */
-public record OpenWithdrawal(WithdrawalView terms, String asset, AccountStatus accountStatus, long sequence) {
+public record ClusterWithdrawal(WithdrawalView terms, String asset, AccountStatus accountStatus, long sequence) {
     /** Returns the withdrawals of a page whose query has requested them. */
-    public static Stream<OpenWithdrawal> of(final StatePage page) {
+    public static Stream<ClusterWithdrawal> of(final StatePage page) {
         return page.withdrawals()
-                .map(terms -> new OpenWithdrawal(
+                .map(terms -> new ClusterWithdrawal(
                         terms,
                         page.view().asset(terms.assetId()).name(),
                         page.view().account(terms.account()).effectiveStatus(),

@@ -13,7 +13,7 @@ import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 
 /** A page of the manual, whose links lead to served files. */
-record Page(String name, String markdown) {
+record ServedPage(String name, String markdown) {
     static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
 
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();

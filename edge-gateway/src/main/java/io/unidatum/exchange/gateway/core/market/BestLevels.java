@@ -7,7 +7,7 @@ import org.agrona.BitUtil;
  * The best levels on one side of a book, as a {@link LevelTap} reports them. This small copy lets the hub's event loop
  * serve subscribers and queries without waiting for the read model, which has the whole book. Not thread safe.
  */
-public final class BookSide {
+public final class BestLevels {
     /** The number of levels held of a deeper book. */
     static final int CAPACITY = 2 * MarketHub.MAX_LEVELS;
 
@@ -24,7 +24,7 @@ public final class BookSide {
     private long[] sizes = new long[INITIAL_CAPACITY];
     private int levelCount;
 
-    BookSide(final boolean bids) {
+    BestLevels(final boolean bids) {
         this.bids = bids;
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Compares the rows of a CSV file with its running, opening and closing balances. An export may be filtered, so a
  * difference alone proves nothing. It proves a misreading if another reading of the columns removes every difference.
  */
-final class BalanceCheck {
+final class CsvBalanceCheck {
     private static final List<String> OPENING = Column.keys("opening balance, beginning balance, starting balance,"
             + " start balance, previous balance, balance brought forward, anfangssaldo, alter kontostand, beginsaldo,"
             + " solde initial, saldo inicial, saldo iniziale, saldo poczatkowe");
@@ -43,7 +43,7 @@ final class BalanceCheck {
     /** Another reading, which gives each row another amount. {@code advice} says how to choose it. */
     private record Reading(int column, String advice, Function<BalanceChain.Entry, BigDecimal> amountOf) {}
 
-    BalanceCheck(final Sheet sheet, final RowReader reader) {
+    CsvBalanceCheck(final Sheet sheet, final RowReader reader) {
         this.sheet = sheet;
         this.reader = reader;
         header = sheet.header();
@@ -79,7 +79,7 @@ final class BalanceCheck {
         return chain.last();
     }
 
-    Optional<Doubt> doubt() {
+    Optional<ImportDoubt> doubt() {
         if (result.differences().isEmpty()) {
             return Optional.empty();
         }
@@ -89,32 +89,32 @@ final class BalanceCheck {
                 .findFirst()
                 .map(reading -> explained(difference, reading))
                 .or(() -> inverted(difference))
-                .or(() -> Optional.of(Doubt.warning(-1, difference + ". The export may be filtered or incomplete")));
+                .or(() -> Optional.of(ImportDoubt.warning(-1, difference + ". The export may be filtered or incomplete")));
     }
 
     /** Only the order of the dates counts, because balances before each row look like inverted signs in reverse. */
-    private Optional<Doubt> inverted(final String difference) {
+    private Optional<ImportDoubt> inverted(final String difference) {
         if (!byDate.agreesInOrderWith(entry -> entry.amount().negate())) {
             return Optional.empty();
         }
         final String remedy = header.has(Column.BALANCE)
                 ? "state " + header.option(header.index(Column.BALANCE), "ignore")
                 : "remove the balances from the file";
-        return Optional.of(Doubt.stopping(
+        return Optional.of(ImportDoubt.stopping(
                 -1, difference + ". All balances agree if every credit is a debit. If the signs are right, " + remedy));
     }
 
     /** A file with known columns needs no statement from the operator unless a credit is in question. */
-    private Doubt explained(final String difference, final Reading reading) {
+    private ImportDoubt explained(final String difference, final Reading reading) {
         final String text = difference + ". All balances agree if " + reading.advice();
         if (header.isUnknown(reading.column()) || header.isStated(reading.column())) {
-            return Doubt.stopping(reading.column(), text);
+            return ImportDoubt.stopping(reading.column(), text);
         }
         final Set<Long> changed = chain.entries().stream()
                 .filter(entry -> entry.amount().compareTo(reading.amountOf().apply(entry)) != 0)
                 .map(entry -> entry.line().number())
                 .collect(Collectors.toSet());
-        return new Doubt(reading.column(), text, changed, false);
+        return new ImportDoubt(reading.column(), text, changed, false);
     }
 
     private Stream<Reading> readings() {

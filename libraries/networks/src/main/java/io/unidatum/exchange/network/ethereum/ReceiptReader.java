@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads receipts and logs from a stream, and keeps only the transfers of listed tokens. Thread safe. */
-final class Receipts {
+final class ReceiptReader {
     /** Keccak of {@code Transfer(address,address,uint256)}. */
     private static final String TRANSFER = "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
@@ -40,7 +40,7 @@ final class Receipts {
 
     record TokenTransfer(String transaction, String asset, AddressMovement movement) {}
 
-    Receipts(final NetworkSettings settings) {
+    ReceiptReader(final NetworkSettings settings) {
         for (final NetworkAsset asset : settings.assets()) {
             if (asset.contract() != null) {
                 final String contract = EthereumAddress.canonical(asset.contract())

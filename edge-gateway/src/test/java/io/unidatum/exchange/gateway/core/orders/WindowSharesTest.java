@@ -2,10 +2,10 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.gateway.core.orders.CommandWindow.Slots.Kind;
+import io.unidatum.exchange.gateway.core.orders.WindowShares.Slots.Kind;
 import org.junit.jupiter.api.Test;
 
-class CommandWindowTest {
+class WindowSharesTest {
     private static final int SIZE = 64;
     private static final long MASTER = 1;
     private static final long SUB_ACCOUNT = 2;
@@ -13,7 +13,7 @@ class CommandWindowTest {
 
     private int inFlight;
     private int lookups;
-    private final CommandWindow window = new CommandWindow(SIZE, () -> 2 * SIZE - inFlight, account -> {
+    private final WindowShares window = new WindowShares(SIZE, () -> 2 * SIZE - inFlight, account -> {
         lookups++;
         return account == SUB_ACCOUNT ? MASTER : account;
     });

@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
  * @param isRandom whether the gateway has made it up. No client can repeat such an id, so the cluster need not remember
  *     it if the command has a number.
  */
-public record RequestId(long high, long low, boolean isRandom) {
+public record GatewayRequestId(long high, long low, boolean isRandom) {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
 
     /** Derives the id of a request. The idempotency key may be null. */
-    public static RequestId of(final Caller caller, final String idempotencyKey) {
+    public static GatewayRequestId of(final Caller caller, final String idempotencyKey) {
         if (idempotencyKey != null) {
             final String text = Long.toUnsignedString(caller.account()) + ":" + idempotencyKey;
             return ofBytes(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)), false);
@@ -27,8 +27,8 @@ public record RequestId(long high, long low, boolean isRandom) {
     }
 
     /** A new id that no other request has. */
-    public static RequestId random() {
-        return new RequestId(RandomBits.nextLong(), RandomBits.nextLong(), true);
+    public static GatewayRequestId random() {
+        return new GatewayRequestId(RandomBits.nextLong(), RandomBits.nextLong(), true);
     }
 
     /**
@@ -47,7 +47,7 @@ public record RequestId(long high, long low, boolean isRandom) {
     }
 
     /** Deterministically derives the id of a batch entry. */
-    public RequestId part(final int index) {
+    public GatewayRequestId part(final int index) {
         final ByteBuffer parts = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
                 .putLong(high)
                 .putLong(low)
@@ -60,8 +60,8 @@ public record RequestId(long high, long low, boolean isRandom) {
         return high ^ low;
     }
 
-    private static RequestId ofBytes(final byte[] bytes, final boolean isRandom) {
+    private static GatewayRequestId ofBytes(final byte[] bytes, final boolean isRandom) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new RequestId(buffer.getLong(), buffer.getLong(), isRandom);
+        return new GatewayRequestId(buffer.getLong(), buffer.getLong(), isRandom);
     }
 }

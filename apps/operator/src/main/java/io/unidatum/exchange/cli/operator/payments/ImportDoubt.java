@@ -11,16 +11,16 @@ import java.util.Set;
  * @param lines the rows that another reading could change.
  * @param always whether it stops the import even if none of those rows is new.
  */
-public record Doubt(int column, String text, Set<Long> lines, boolean always) {
-    static Doubt stopping(final int column, final String text) {
-        return new Doubt(column, text, Set.of(), true);
+public record ImportDoubt(int column, String text, Set<Long> lines, boolean always) {
+    static ImportDoubt stopping(final int column, final String text) {
+        return new ImportDoubt(column, text, Set.of(), true);
     }
 
-    static Doubt warning(final int column, final String text) {
-        return new Doubt(column, text, Set.of(), false);
+    static ImportDoubt warning(final int column, final String text) {
+        return new ImportDoubt(column, text, Set.of(), false);
     }
 
-    Doubt asWarning() {
+    ImportDoubt asWarning() {
         return warning(column, text);
     }
 

@@ -18,7 +18,7 @@ import java.time.Instant;
  * @param details the fields of the audit, with the names {@code asset} and {@code market} beside their ids, and with
  *     {@code firm} if the account is a sub-account.
  */
-public record Change(long sequence, Instant time, String event, long account, JsonNode details) {
+public record RecordedChange(long sequence, Instant time, String event, long account, JsonNode details) {
     public static final String DEPOSIT = "Deposit";
     public static final String WITHDRAWAL = "Withdrawal";
     public static final String INSTRUCTIONS = "DepositInstructions";
@@ -35,8 +35,8 @@ public record Change(long sequence, Instant time, String event, long account, Js
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** Reads a row whose columns are this record's components. */
-    static Change read(final ResultSet row) throws SQLException {
-        return new Change(
+    static RecordedChange read(final ResultSet row) throws SQLException {
+        return new RecordedChange(
                 row.getLong(1), row.getTimestamp(2).toInstant(), row.getString(3), row.getLong(4), json(row, 5));
     }
 

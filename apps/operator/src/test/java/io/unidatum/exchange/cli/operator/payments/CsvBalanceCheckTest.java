@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class BalanceCheckTest {
+class CsvBalanceCheckTest {
     private static final String HEADER = "Date,Description,Amount,Fee,Balance\n";
 
     @Test

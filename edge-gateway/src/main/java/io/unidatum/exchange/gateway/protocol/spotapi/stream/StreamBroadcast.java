@@ -5,13 +5,13 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /** Messages that go to all clients of a stream in one write. Their frames are encoded lazily, once per variant. */
-final class Broadcast {
+final class StreamBroadcast {
     private static final int VARIANTS = 4;
 
     private final List<Message> messages;
     private final byte[][] frames = new byte[VARIANTS][];
 
-    Broadcast(final List<Message> messages) {
+    StreamBroadcast(final List<Message> messages) {
         this.messages = messages;
     }
 

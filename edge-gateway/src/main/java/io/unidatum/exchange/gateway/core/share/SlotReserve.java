@@ -9,14 +9,14 @@ import org.agrona.collections.Long2LongCounterMap;
  * <p>An owner may hold as many of them as remain free. One owner can therefore take half of the reserve and two a third
  * each, and those who flood the gateway leave room for the others. Thread safe.
  */
-public final class Reserve {
+public final class SlotReserve {
     private final int size;
     private final LongUnaryOperator ownerOf;
     private final Long2LongCounterMap heldByOwner = new Long2LongCounterMap(0);
     private volatile int free;
 
     /** {@code ownerOf} maps a client to the owner whose share it uses, such as an account to its firm. */
-    public Reserve(final int size, final LongUnaryOperator ownerOf) {
+    public SlotReserve(final int size, final LongUnaryOperator ownerOf) {
         this.size = size;
         this.ownerOf = ownerOf;
         this.free = size;

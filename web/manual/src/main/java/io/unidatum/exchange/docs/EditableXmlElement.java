@@ -15,28 +15,28 @@ import javax.xml.stream.XMLStreamReader;
  * An editable XML element with either text or children. Unlike the DOM it keeps the order of attributes, so that a
  * schema stays readable when it is written again. Comments are dropped.
  */
-final class XmlElement {
+final class EditableXmlElement {
     private static final String INDENT = "    ";
 
     private final String tag;
     private final Map<String, String> attributes = new LinkedHashMap<>();
-    private final List<XmlElement> children = new ArrayList<>();
+    private final List<EditableXmlElement> children = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
 
-    XmlElement(final String tag) {
+    EditableXmlElement(final String tag) {
         this.tag = tag;
     }
 
     /** Returns the root element of a document. */
-    static XmlElement parse(final byte[] document) {
-        final Deque<XmlElement> open = new ArrayDeque<>(List.of(new XmlElement("document")));
+    static EditableXmlElement parse(final byte[] document) {
+        final Deque<EditableXmlElement> open = new ArrayDeque<>(List.of(new EditableXmlElement("document")));
         try {
             final XMLStreamReader reader =
                     XMLInputFactory.newDefaultFactory().createXMLStreamReader(new ByteArrayInputStream(document));
             while (reader.hasNext()) {
                 reader.next();
                 if (reader.isStartElement()) {
-                    final XmlElement element = startOf(reader);
+                    final EditableXmlElement element = startOf(reader);
                     open.element().children.add(element);
                     open.push(element);
                 } else if (reader.isEndElement()) {
@@ -64,7 +64,7 @@ final class XmlElement {
         return attributes.containsKey(name) ? Integer.parseInt(attributes.get(name)) : ifAbsent;
     }
 
-    XmlElement set(final String name, final Object value) {
+    EditableXmlElement set(final String name, final Object value) {
         attributes.put(name, value.toString());
         return this;
     }
@@ -74,11 +74,11 @@ final class XmlElement {
     }
 
     /** Returns the modifiable list of all children. */
-    List<XmlElement> children() {
+    List<EditableXmlElement> children() {
         return children;
     }
 
-    List<XmlElement> children(final String wanted) {
+    List<EditableXmlElement> children(final String wanted) {
         return children.stream().filter(child -> child.tag.equals(wanted)).toList();
     }
 
@@ -89,9 +89,9 @@ final class XmlElement {
         return out.toString();
     }
 
-    private static XmlElement startOf(final XMLStreamReader reader) {
+    private static EditableXmlElement startOf(final XMLStreamReader reader) {
         final String prefix = reader.getPrefix().isEmpty() ? "" : reader.getPrefix() + ":";
-        final XmlElement element = new XmlElement(prefix + reader.getLocalName());
+        final EditableXmlElement element = new EditableXmlElement(prefix + reader.getLocalName());
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             element.set(
                     reader.getAttributeLocalName(i), reader.getAttributeValue(i).replaceAll("\\s+", " "));
