@@ -72,7 +72,7 @@ final class ChainsParts {
     }
 
     private static DrillRun withStandby(final String name, final Path launcher) {
-        // The DeCoin node is injectors, and is not under test: an older build's is kinder than the real one.
+        // The DeCoin node is a fixture, and is not under test: an older build's is kinder than the real one.
         final String ownBuild = UpgradeDrill.swapTo(DrillSettings.launcher());
         return new DrillRun(name, Map.of(INTERVAL, "5", "LEDGERS", "2"))
                 .startBy(launcher)

@@ -42,7 +42,7 @@ final class DrillRun {
         this.settings.putAll(settings);
     }
 
-    /** Returns the drill's required and optional injectors. */
+    /** Returns the drill's required and optional fault injectors. */
     FaultInjectors injectors() {
         return injectors;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The exchange and the injectors into which faults are injected.
+ * The exchange and the facilities into which faults are injected.
  *
  * @param network the nodes' private network, or null.
  * @param disks the nodes' dedicated disks, or null.

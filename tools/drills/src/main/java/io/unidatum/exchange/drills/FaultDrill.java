@@ -59,7 +59,7 @@ final class FaultDrill {
         return this;
     }
 
-    /** Adds required injectors. */
+    /** Adds a required fault injector. */
     FaultDrill needs(final FaultInjectors.Part part) {
         needs.add(part);
         return this;

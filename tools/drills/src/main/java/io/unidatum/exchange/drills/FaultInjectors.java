@@ -70,7 +70,7 @@ final class FaultInjectors implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Creates the network if it is used, and returns the exchange settings that the injectors requires. */
+    /** Creates the network if it is used, and returns the exchange settings that the injectors require. */
     Map<String, String> connect() {
         final Map<String, String> settings = new HashMap<>();
         if (used.contains(Part.NETWORK)) {

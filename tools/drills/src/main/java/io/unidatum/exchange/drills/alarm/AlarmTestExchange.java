@@ -53,7 +53,7 @@ public final class AlarmTestExchange implements AutoCloseable {
     private final Deque<Fault> faults = new ArrayDeque<>();
 
     /**
-     * Wraps a running exchange and its injectors.
+     * Wraps a running exchange and its fault injectors.
      *
      * @param disks the parent folder of the nodes' mount points, or null.
      * @param clocks the nodes' adjustable clocks, or null.
