@@ -180,6 +180,7 @@ public final class PreflightCommand extends ClusterCommand
                 parts.contains(HostProcess.NODE) ? member() : cluster.members().get(0));
         machine.memory("server".equals(System.getenv("JVM_PROFILE")), network.aeronFolder(data));
         JavaCheck.ofThisJvm().run(findings);
+        JavaAgeCheck.ofThisJvm().run(findings);
         machine.files();
         machine.clock();
         new DiskCheck(data.dataDir(), findings).run(parts.contains(HostProcess.NODE), node.get().fileSyncLevel);
