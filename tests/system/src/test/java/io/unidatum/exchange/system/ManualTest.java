@@ -144,8 +144,7 @@ class ManualTest {
                 .split("## Figures")[1]
                 .split("\n## ")[0];
         final List<String> headlines = figures.lines()
-                .filter(line -> line.startsWith("| "))
-                .skip(1)
+                .filter(line -> line.startsWith("| ") && !line.contains("| result |"))
                 .map(line -> line.substring(2, line.indexOf('|', 1) + 1))
                 .toList();
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * {{NAME / 1000}}        the same in a larger unit
  * {{NAME * 0.0864}}      the same, multiplied
  * {{NAME budget 0.02}}   the same, multiplied and rounded up to a whole number with one significant digit
- * {{NAME at-least 100}}  whether the figure keeps a promise; likewise "below"
+ * {{NAME at-least 100}}  whether the figure meets a goal; likewise "below"
  * {{NAME range}}         the figure, followed by NAME_min and NAME_max
  * {{NAME ratio}}         the same for a comparison, if the NAME_rounds rounds show a difference
  * {{NAME text}}          a fact, such as the JDK
