@@ -165,7 +165,7 @@ public final class EdgeGateway implements AutoCloseable {
         final ClientDriver driver = parts.keep(ClientDriver.launch(ctx.driverContext()));
         final ClusterClientContext clientContext = ctx.clientContext(driver, ctx.key);
         clientContext.unsentTimeoutNs = ctx.limits.leaderTimeout.toNanos();
-        // CommandWindow shares out the second half.
+        // WindowShares divides the second half among firms.
         clientContext.windowSize = 2 * ctx.limits.windowSize;
         clientContext.numbersCommands = true;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));

@@ -31,8 +31,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Sends every write of every protocol to the cluster, which executes a {@link GatewayRequestId} once and replays its outcome
- * to retries. A write ends with an outcome, with an error confirming that it was not sent, or as IN_DOUBT. Thread safe.
+ * Sends every write of every protocol to the cluster, which executes a {@link GatewayRequestId} once and replays its
+ * outcome to retries. A write ends with an outcome, with an error confirming that it was not sent, or as IN_DOUBT.
+ * Thread safe.
  */
 public final class CommandSender {
     private static final long MIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Looks up what earlier attempts of a {@link PlacementRequest} have placed. Results include everything that the cluster had
- * done when the lookup began, and are empty if there is no such order. Thread safe.
+ * Looks up what earlier attempts of a {@link PlacementRequest} have placed. Results include everything that the cluster
+ * had done when the lookup began, and are empty if there is no such order. Thread safe.
  */
 public final class EarlierOrders {
     private static final int MAX_LOOKUPS = 4;

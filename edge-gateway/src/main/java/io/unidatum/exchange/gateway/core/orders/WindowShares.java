@@ -9,9 +9,9 @@ import java.util.function.LongUnaryOperator;
  * use.
  *
  * <p>Until then, slots are not counted by firm, so a command needs neither a lock nor an allocation. The second half
- * has three parts. A quarter is a {@link SlotReserve} for the orders of firms that hold little of that reserve. A quarter
- * is open to commands that are exempt from overload, such as retries. Half is a reserve for commands that reduce risk.
- * Thread safe.
+ * has three parts. A quarter is a {@link SlotReserve} for the orders of firms that hold little of that reserve. A
+ * quarter is open to commands that are exempt from overload, such as retries. Half is a reserve for commands that
+ * reduce risk. Thread safe.
  */
 public final class WindowShares {
     private static final Slots REFUSED = new Slots(Slots.Kind.REFUSED, null);

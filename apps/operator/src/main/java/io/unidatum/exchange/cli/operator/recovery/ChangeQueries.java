@@ -12,10 +12,10 @@ final class ChangeQueries {
             UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control)""";
 
     /**
-     * Selects the columns of {@link RecordedChange} for all that has happened after the sequence {@code %1$s}. It leaves out
-     * the events whose loss is harmless, those that the exchange repeats by itself, and a status that came with other
-     * events, as that of all markets does. Newer columns are read as JSON, because the database of an earlier
-     * release lacks them.
+     * Selects the columns of {@link RecordedChange} for all that has happened after the sequence {@code %1$s}. It
+     * leaves out the events whose loss is harmless, those that the exchange repeats by itself, and a status that came
+     * with other events, as that of all markets does. Newer columns are read as JSON, because the database of an
+     * earlier release lacks them.
      */
     private static final String EVENTS = """
             WITH chain_assets AS (%2$s)
