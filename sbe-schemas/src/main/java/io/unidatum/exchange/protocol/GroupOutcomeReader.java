@@ -27,6 +27,9 @@ public final class GroupOutcomeReader {
             new CommandOutcomeEncoder().wrapAndApplyHeader(expanded, 0, new MessageHeaderEncoder());
     private final CommandOutcomeDecoder outcome = new CommandOutcomeDecoder();
 
+    private long lastSequence;
+    private boolean hasNewOutcome;
+
     /**
      * Reads a response, whose buffer must not change while this reader is in use.
      *
@@ -82,6 +85,16 @@ public final class GroupOutcomeReader {
         return outcome.wrap(expanded, BLOCK, CommandOutcomeDecoder.BLOCK_LENGTH, CommandOutcomeDecoder.SCHEMA_VERSION);
     }
 
+    /** The highest sequence of any outcome's events; 0 if there are none. */
+    public long lastSequence() {
+        return lastSequence;
+    }
+
+    /** The cluster time at which the group was executed; 0 unless at least one outcome is not a stored one. */
+    public long executionTime() {
+        return hasNewOutcome ? group.time() : 0;
+    }
+
     /** Whether an outcome is a PASSED_OVER or IN_DOUBT for the gateway's number, rather than for the client's. */
     public boolean rejectsNumber(final int index) {
         return (flags(offsets[index]) & ShortOutcome.REJECTS_NUMBER) != 0;
@@ -90,12 +103,20 @@ public final class GroupOutcomeReader {
     private boolean findOutcomes(final int start, final int end) {
         final int count = count();
         int at = start;
+        lastSequence = 0;
+        hasNewOutcome = false;
         for (int i = 0; i < count; i++) {
-            if (end - at < ShortOutcome.FIXED_LENGTH || (flags(at) & ~ShortOutcome.KNOWN_FLAGS) != 0) {
+            if (end - at < ShortOutcome.FIXED_LENGTH) {
                 return false;
             }
+            final int flags = flags(at);
+            if ((flags & ~ShortOutcome.KNOWN_FLAGS) != 0) {
+                return false;
+            }
+            lastSequence = Math.max(lastSequence, word(at + ShortOutcome.LAST_SEQUENCE_OFFSET));
+            hasNewOutcome |= (flags & ShortOutcome.IS_REPLAYED) == 0;
             offsets[i] = at;
-            at += ShortOutcome.length(flags(at));
+            at += ShortOutcome.length(flags);
         }
         return at == end;
     }

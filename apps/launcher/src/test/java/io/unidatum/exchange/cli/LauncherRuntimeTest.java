@@ -68,16 +68,25 @@ class LauncherRuntimeTest {
         "node, JVM_PROFILE, small, .aot",
         "gateway, JVM_PROFILE, small, .aot",
         "ledger, JVM_PROFILE, small, -lean.aot",
-        "node, JVM_PROFILE, server, -zgc.aot",
+        "node, JVM_PROFILE, server, .aot",
         "gateway, JVM_PROFILE, server, -zgc.aot",
         "ledger, JVM_PROFILE, server, .aot",
         "vault, JVM_PROFILE, server, -lean.aot",
-        "node, NODE_HEAP_MB, 2048, -zgc.aot",
+        "node, NODE_HEAP_MB, 2048, .aot",
+        "gateway, GATEWAY_HEAP_MB, 2048, -zgc.aot",
         "ledger, EXCHANGE_JAVA_OPTS, -XX:-UseSerialGC -XX:+UseZGC, -zgc.aot"
     })
     void shouldChooseTheCacheThatSuitsTheCollectorAndCompilers(
             final String process, final String setting, final String value, final String cache) throws IOException {
         assertThat(launch(process, Map.of(setting, value))).contains("/lib/classes-25.0.3" + cache + " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UseZGC", "-XX:-UseZGC -XX:+UseParallelGC"})
+    void shouldGiveAServerNodeNoSecondCollector(final String options) throws IOException {
+        assertThat(launch("node", Map.of("JVM_PROFILE", "server", "EXCHANGE_JAVA_OPTS", options)))
+                .contains(options)
+                .doesNotContain("UseG1GC", "NewSize");
     }
 
     @Test

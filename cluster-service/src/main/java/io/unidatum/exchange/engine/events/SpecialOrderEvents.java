@@ -10,7 +10,7 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.OrderReducedEncoder;
@@ -21,7 +21,7 @@ import io.unidatum.exchange.sbe.event.OrderTriggeredEncoder;
 /** Writes the events of advanced orders, such as stops and icebergs. Each is written after the state change. */
 public final class SpecialOrderEvents {
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final AccountRegistry accounts;
     private final JournalFramer framer;

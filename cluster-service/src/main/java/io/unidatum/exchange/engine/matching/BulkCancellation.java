@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.matching;
 
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Expiries;
 import io.unidatum.exchange.engine.state.Instrument;
@@ -90,7 +90,7 @@ public final class BulkCancellation {
     }
 
     private int cancel(final Instrument instrument, final OrderSides sides, final CancelReason reason) {
-        final Progress progress = new Progress(state.onProgress());
+        final ProgressCounter progress = new ProgressCounter(state.onProgress());
         final SelectedOrderIds selection = new SelectedOrderIds(state, order -> {
             progress.step();
             return (instrument == null || orders.instrument(order) == instrument)

@@ -10,7 +10,7 @@ import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.engine.state.TriggerBook;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -30,7 +30,7 @@ public final class Exits {
 
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final OrderFunds funds;
     private final OrderEvents events;

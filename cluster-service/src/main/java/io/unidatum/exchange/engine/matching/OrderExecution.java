@@ -20,7 +20,7 @@ import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.OverdueOrders;
 import io.unidatum.exchange.engine.state.SnapshotBarrier;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
@@ -35,7 +35,7 @@ public final class OrderExecution implements MarketResumption {
     private final OpenOrders openOrders;
     private final AccountRegistry accounts;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final OrderFunds funds;
     private final OrderEvents events;

@@ -11,7 +11,7 @@ import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.OverdueOrders;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import org.agrona.collections.LongArrayList;
@@ -27,7 +27,7 @@ public final class OverdueRemoval {
 
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final AccountRegistry accounts;
     private final OverdueOrders overdue;

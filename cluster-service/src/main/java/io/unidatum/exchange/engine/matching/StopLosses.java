@@ -8,7 +8,7 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
@@ -23,7 +23,7 @@ import io.unidatum.exchange.sbe.common.ListType;
 public final class StopLosses {
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final OrderFunds funds;
     private final OrderEvents events;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.events.OrderEvents;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
@@ -38,7 +38,7 @@ public final class TermsChange {
         this.tickSize = tickSize;
         this.lotSize = lotSize;
         fit = new TermsFit(state, execution.stopLosses(), instrument, tickSize, lotSize);
-        final Progress progress = new Progress(state.onProgress());
+        final ProgressCounter progress = new ProgressCounter(state.onProgress());
         lost = new SelectedOrderIds(state, order -> {
             progress.step();
             return state.orders.instrument(order) == instrument && !keep(order);

@@ -7,7 +7,7 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -15,7 +15,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 /** Decides which of an instrument's open orders survive a new tick and lot. Changes nothing. */
 final class TermsFit {
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final StopLosses stopLosses;
 

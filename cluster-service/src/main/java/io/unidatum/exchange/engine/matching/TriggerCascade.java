@@ -14,7 +14,7 @@ import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 
@@ -26,7 +26,7 @@ import io.unidatum.exchange.sbe.common.InstrumentStatus;
 public final class TriggerCascade {
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final OrderFunds funds;
     private final OrderEvents orderEvents;
     private final SpecialOrderEvents events;

@@ -6,7 +6,7 @@ import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -15,7 +15,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 /** Validates the combinations of orders in a list. In an OCO pair, the stop is always the second order. */
 public final class OrderListRules {
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
 
     public OrderListRules(final ExchangeState state) {

@@ -10,7 +10,7 @@ import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderExtras;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.RiskLimits;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
@@ -22,7 +22,7 @@ public final class RiskRules {
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OrderExtras extras;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final AccountRegistry accounts;
     private final AccountDetails details;
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.state;
 
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import java.util.stream.IntStream;
 
 /**
@@ -13,7 +13,7 @@ final class DepositIdSort {
     private static final int MAX_INSERTION_SORT = 32;
 
     private final DepositRegistry.Image records;
-    private final Progress progress;
+    private final ProgressCounter progress;
     private final int[] places;
     private final int[] scratchPlaces;
 
@@ -22,7 +22,7 @@ final class DepositIdSort {
 
     private final long[] scratchKeys;
 
-    private DepositIdSort(final DepositRegistry.Image records, final Progress progress) {
+    private DepositIdSort(final DepositRegistry.Image records, final ProgressCounter progress) {
         this.records = records;
         this.progress = progress;
         places = IntStream.range(records.first(), records.first() + records.size())
@@ -32,7 +32,7 @@ final class DepositIdSort {
         scratchKeys = new long[places.length];
     }
 
-    static int[] places(final DepositRegistry.Image records, final Progress progress) {
+    static int[] places(final DepositRegistry.Image records, final ProgressCounter progress) {
         final DepositIdSort sort = new DepositIdSort(records, progress);
         sort.sort(0, records.size(), 0);
         return sort.places;

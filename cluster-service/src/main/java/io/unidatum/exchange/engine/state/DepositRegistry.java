@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.HashIndex;
 import io.unidatum.exchange.engine.base.Hashing;
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class DepositRegistry {
 
         /** Copies of the records, in the unsigned lexicographic order of their ids. */
         public Stream<long[]> byId() {
-            return Arrays.stream(DepositIdSort.places(this, new Progress(() -> {})))
+            return Arrays.stream(DepositIdSort.places(this, new ProgressCounter(() -> {})))
                     .mapToObj(this::copy);
         }
 
@@ -114,7 +114,7 @@ public final class DepositRegistry {
      * Sorts the records by id and assigns the same sequence to all of them. Snapshots before encoding version 10 store
      * neither the order nor the sequences of the records, so these can differ between nodes until this is called.
      */
-    public void resequence(final long sequence, final Progress progress) {
+    public void resequence(final long sequence, final ProgressCounter progress) {
         final Image before = image();
         chunks.clear();
         index = new HashIndex();

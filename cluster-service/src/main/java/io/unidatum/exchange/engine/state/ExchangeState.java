@@ -23,7 +23,7 @@ public final class ExchangeState extends VersionGates {
     public final ApiKeys apiKeys = new ApiKeys(barrier, details);
     public final OrderRecords orders = new OrderRecords(instruments, accounts);
     public final OrderExtras extras = orders.extras;
-    public final SpecialTerms terms = orders.terms;
+    public final SpecialTermRecords terms = orders.terms;
     public final ListTerms lists = orders.lists;
     public final AccountOrderLists accountOrders = new AccountOrderLists(orders, accounts);
     public final SpendingLimitRegistry spendingLimits =
@@ -62,7 +62,7 @@ public final class ExchangeState extends VersionGates {
         requests = new RequestStore(maxRememberedRequests, hashing, barrier);
     }
 
-    /** Tells the host that a long command advances; see {@code Progress}. Not part of the replicated state. */
+    /** Tells the host that a long command advances; see {@code ProgressCounter}. Not part of the replicated state. */
     public Runnable onProgress() {
         return onProgress;
     }

@@ -9,7 +9,7 @@ import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.Divisor;
 import io.unidatum.exchange.engine.base.Money;
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.base.Sides;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -320,7 +320,7 @@ public final class Instrument implements Timed {
      * Numbers the resting orders from 1, as a reader of an older snapshot does. Until public ids become replicated
      * state, they depend on the snapshot from which a node has started.
      */
-    public void assignPublicIds(final SnapshotBarrier barrier, final Progress progress) {
+    public void assignPublicIds(final SnapshotBarrier barrier, final ProgressCounter progress) {
         restoredOrders = 0;
         forEachResting(order -> {
             orders.priority(barrier.preserveOrder(order), ++restoredOrders);

@@ -36,9 +36,9 @@ public final class ListTerms extends RecordTable {
     private static final int WORDS = 10;
 
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
 
-    ListTerms(final OrderRecords orders, final SpecialTerms terms) {
+    ListTerms(final OrderRecords orders, final SpecialTermRecords terms) {
         super(WORDS);
         this.orders = orders;
         this.terms = terms;

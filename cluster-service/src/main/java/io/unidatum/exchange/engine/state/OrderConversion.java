@@ -10,7 +10,7 @@ import org.agrona.collections.IntArrayList;
 public final class OrderConversion {
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final Instrument instrument;
     private final long oldTickSize;
     private final long oldLotSize;

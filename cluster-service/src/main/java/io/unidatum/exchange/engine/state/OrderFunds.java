@@ -10,7 +10,7 @@ import io.unidatum.exchange.engine.base.Sides;
 public final class OrderFunds {
     private final OrderRecords orders;
     private final OrderExtras extras;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final AccountBalances accounts;
     private final SpendingLimitRegistry spendingLimits;

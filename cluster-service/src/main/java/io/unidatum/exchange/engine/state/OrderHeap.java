@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
-import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+import static io.unidatum.exchange.engine.state.SpecialTermRecords.NO_INDEX;
 
 import java.util.Arrays;
 

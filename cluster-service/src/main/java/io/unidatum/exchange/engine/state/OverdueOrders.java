@@ -15,7 +15,7 @@ public final class OverdueOrders {
     private final ExchangeState state;
     private final OrderRecords orders;
     private final OrderExtras extras;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final AccountRegistry accounts;
     private boolean hasBacklog;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.state;
 
-import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+import static io.unidatum.exchange.engine.state.SpecialTermRecords.NO_INDEX;
 
 import io.unidatum.exchange.engine.base.Money;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ public final class TrailingStops {
     private static final int INITIAL_CAPACITY = 16;
 
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final boolean sells;
     private final TriggerHeap heap;
     private int[] members = new int[0];
@@ -110,7 +110,7 @@ public final class TrailingStops {
      *     bits.
      */
     public static long trigger(final OrderRecords orders, final int order, final long peakTicks) {
-        final SpecialTerms terms = orders.terms;
+        final SpecialTermRecords terms = orders.terms;
         final long tick = orders.instrument(order).tickSize();
         final long peak = peakTicks * tick;
         final long distance = terms.trailingRate(order) == 0

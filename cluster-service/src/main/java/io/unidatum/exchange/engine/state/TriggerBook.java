@@ -25,7 +25,7 @@ import org.agrona.collections.LongArrayList;
  */
 public final class TriggerBook {
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final TriggerHeap rising;
     private final TriggerHeap falling;
     private final TrailingStops trailingSells;

@@ -302,19 +302,10 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private void onGroupOutcome(final long nowNs) {
         recordResponse(nowNs);
         // A listener may read the status, so update it first, and with one volatile write for the whole group.
-        long sequence = 0;
-        long timeNs = 0;
-        for (int i = 0, count = groupOutcome.count(); i < count; i++) {
-            final CommandOutcomeDecoder member = groupOutcome.outcome(i);
-            sequence = Math.max(sequence, member.lastSequence());
-            if (member.replayed() == BooleanType.FALSE) {
-                timeNs = Math.max(timeNs, member.time());
-            }
+        if (groupOutcome.executionTime() != 0) {
+            clock.onClusterTime(groupOutcome.executionTime(), nowNs);
         }
-        if (timeNs != 0) {
-            clock.onClusterTime(timeNs, nowNs);
-        }
-        onSequence(sequence);
+        onSequence(groupOutcome.lastSequence());
         dispatcher.onGroupOutcome(groupOutcome);
     }
 

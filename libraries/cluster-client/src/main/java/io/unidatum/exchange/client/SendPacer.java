@@ -17,6 +17,15 @@ final class SendPacer {
     /** A group of this size is sent at once, so that the round-trip time does not limit throughput. */
     static final int FULL_GROUP = 256;
 
+    /** The smallest group that leaves before the commands in flight are answered. */
+    static final int HALF_GROUP = FULL_GROUP / 2;
+
+    /**
+     * A group leaves once it is as large as the commands in flight divided by this number. Several groups are then at
+     * different stages, so that the network, the flush and the execution do not wait for each other.
+     */
+    private static final int GROUPS_IN_FLIGHT = 4;
+
     /** Limits the wait for responses, which may be lost or far away. */
     static final long MAX_HOLD_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -90,7 +99,7 @@ final class SendPacer {
 
     private int awaitedCount(final int inFlight) {
         if (inFlight >= MIN_IN_FLIGHT) {
-            return inFlight + FULL_GROUP;
+            return inFlight + Math.max(HALF_GROUP, Math.min(FULL_GROUP, inFlight / GROUPS_IN_FLIGHT));
         }
         return isLingering ? Math.min(FULL_GROUP, peakPending * EXPECTED_PERCENT / 100) : 0;
     }

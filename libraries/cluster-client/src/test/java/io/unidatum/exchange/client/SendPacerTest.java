@@ -3,6 +3,8 @@ package io.unidatum.exchange.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SendPacerTest {
     private static final long MS = 1_000_000;
@@ -37,13 +39,14 @@ class SendPacerTest {
         assertThat(pacer.shouldWake(5)).isTrue();
     }
 
-    @Test
-    void shouldSendAFullGroupAtOnce() {
+    @ParameterizedTest
+    @CsvSource({"3, 128", "512, 128", "800, 200", "1024, 256", "4000, 256"})
+    void shouldSendAGroupAtOnceIfItIsLargeBesideTheCommandsInFlight(final int inFlight, final int group) {
         pacer.onReleased(3, 0);
 
-        assertThat(pacer.holdNs(3, 2 + SendPacer.FULL_GROUP, MS)).isPositive();
-        assertThat(pacer.shouldWake(3 + SendPacer.FULL_GROUP)).isTrue();
-        assertThat(pacer.holdNs(3, 3 + SendPacer.FULL_GROUP, MS)).isZero();
+        assertThat(pacer.holdNs(inFlight, inFlight + group - 1, MS)).isPositive();
+        assertThat(pacer.shouldWake(inFlight + group)).isTrue();
+        assertThat(pacer.holdNs(inFlight, inFlight + group, MS)).isZero();
     }
 
     @Test

@@ -110,7 +110,8 @@ final class NearlyPlainCommands {
         }
         final int order = open.get(random.nextInt(open.size()));
         final long account = isRare() ? account() : state.accounts.id(state.orders.account(order));
-        final CancelOrderEncoder cancel = command.account(account).actor(account).cancelOrder();
+        final CancelOrderEncoder cancel =
+                command.account(account).actor(account).cancelOrder();
         if (random.nextBoolean()) {
             cancel.orderId(state.orders.id(order));
         } else {

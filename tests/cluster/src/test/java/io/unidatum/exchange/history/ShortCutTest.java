@@ -21,7 +21,8 @@ class ShortCutTest {
     /** This fails for a new encoding version until the short cut has been reviewed for it, and opened. */
     @Test
     void shouldGiveTheSameResultsInTheNewestEncodingVersion() {
-        Property.tries(3).check(Generators.seeds(), seed -> NumberedHistory.play(seed, EncodingVersions.LAST, 60, taken));
+        Property.tries(3)
+                .check(Generators.seeds(), seed -> NumberedHistory.play(seed, EncodingVersions.LAST, 60, taken));
 
         assertThat(taken).containsKeys("GTC", "post-only", "cancel by id");
     }

@@ -38,7 +38,8 @@ final class Disks implements AutoCloseable {
      * @param folder the parent of the mount points, which are named after the nodes.
      * @param kind the type of disk.
      */
-    static Disks mount(final Path folder, final RunningExchange exchange, final FaultInjectors.Part kind, final long seed) {
+    static Disks mount(
+            final Path folder, final RunningExchange exchange, final FaultInjectors.Part kind, final long seed) {
         final Disks disks = new Disks(folder, seed);
         try {
             for (final String node : RunningExchange.NODES) {

@@ -46,7 +46,8 @@ final class TraderSchema {
 
     String xml() {
         use("messageHeader", 0);
-        final List<EditableXmlElement> selected = messages.stream().map(this::message).toList();
+        final List<EditableXmlElement> selected =
+                messages.stream().map(this::message).toList();
         final EditableXmlElement schema = new EditableXmlElement("sbe:messageSchema")
                 .set("xmlns:sbe", "http://fixprotocol.io/2016/sbe")
                 .set("package", "unidatum.sbe")
@@ -123,7 +124,8 @@ final class TraderSchema {
     /** Defines a type for a primitive one, and returns its name. */
     private String named(final String primitive, final boolean isOptional) {
         final String name = primitive + (isOptional ? "OrNull" : "Value");
-        final EditableXmlElement type = new EditableXmlElement("type").set("name", name).set("primitiveType", primitive);
+        final EditableXmlElement type =
+                new EditableXmlElement("type").set("name", name).set("primitiveType", primitive);
         if (isOptional) {
             type.set("presence", "optional").set("nullValue", SbeTypes.nullValue(primitive));
         }

@@ -82,7 +82,7 @@ class HeapModelsTest {
 
     @Test
     void shouldNotStopALargeNodeForItsCollections() {
-        assertThat(launch("standby", "NODE_HEAP_MB", "2048")).contains("-XX:-UseSerialGC -XX:+UseZGC");
+        assertThat(launch("standby", "NODE_HEAP_MB", "2048")).contains("-XX:-UseSerialGC -XX:+UseG1GC -XX:MaxNewSize=");
     }
 
     @Test

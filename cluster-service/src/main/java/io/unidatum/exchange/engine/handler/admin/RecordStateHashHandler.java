@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.admin;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
@@ -46,7 +46,7 @@ public final class RecordStateHashHandler implements CommandHandler {
             snapshotWriter.writeSummary(output);
             events.stateHashRecorded(output.hash(), StateHashes.SUMMARY);
         } else {
-            final Progress progress = new Progress(state.onProgress());
+            final ProgressCounter progress = new ProgressCounter(state.onProgress());
             events.stateHashRecorded(
                     snapshotWriter.write((buffer, offset, length) -> progress.step()), StateHashes.WHOLE_STATE);
         }

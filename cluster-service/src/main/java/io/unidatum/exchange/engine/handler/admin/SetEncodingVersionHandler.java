@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.handler.admin;
 
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
@@ -41,7 +41,7 @@ public final class SetEncodingVersionHandler implements CommandHandler {
                 || decoder.encodingVersion() > JournalFramer.LAST_ENCODING_VERSION) {
             return RejectReason.UNSUPPORTED_VERSION;
         }
-        final Progress progress = new Progress(state.onProgress());
+        final ProgressCounter progress = new ProgressCounter(state.onProgress());
         if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
             state.deposits.resequence(framer.lastSequence() + 1, progress);
         }
@@ -64,7 +64,7 @@ public final class SetEncodingVersionHandler implements CommandHandler {
     }
 
     /** Gives resting orders their public ids, and has a running auction show its triggered orders. */
-    private void upgradeBook(final Instrument instrument, final Progress progress) {
+    private void upgradeBook(final Instrument instrument, final ProgressCounter progress) {
         instrument.assignPublicIds(state.barrier, progress);
         if (instrument.status() == InstrumentStatus.AUCTION) {
             resumption.onResumed(instrument);

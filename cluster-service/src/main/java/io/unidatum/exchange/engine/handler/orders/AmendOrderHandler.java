@@ -26,7 +26,7 @@ import io.unidatum.exchange.engine.state.OrderExtras;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.engine.state.TriggerBook;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
@@ -46,7 +46,7 @@ public final class AmendOrderHandler implements CommandHandler {
     private final SideCapacity sideCapacity;
     private final OrderRecords orders;
     private final OrderExtras extras;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final OrderFunds funds;
     private final AccountRegistry accounts;

@@ -25,7 +25,7 @@ import io.unidatum.exchange.engine.state.OrderKind;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.SelfTrades;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
@@ -42,7 +42,7 @@ public final class NewOcoHandler implements CommandHandler {
     private final ExchangeState state;
     private final SideCapacity sideCapacity;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final OrderFunds funds;
     private final AccountRegistry accounts;
     private final RiskRules riskRules;

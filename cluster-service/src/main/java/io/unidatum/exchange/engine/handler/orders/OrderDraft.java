@@ -20,7 +20,7 @@ import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderKind;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.engine.state.TrailingStops;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
@@ -43,7 +43,7 @@ final class OrderDraft {
 
     private final ExchangeState state;
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final AccountRegistry accounts;
     private final RiskRules riskRules;

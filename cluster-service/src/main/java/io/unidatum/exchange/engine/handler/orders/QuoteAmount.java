@@ -10,12 +10,12 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.OverdueOrders;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 
 /** Converts the quote amount of a market buy, including fees, into a quantity. */
 final class QuoteAmount {
     private final OrderRecords orders;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final OverdueOrders overdue;
     private final ReplacedOrders replaced;
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
 import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
-import static io.unidatum.exchange.engine.state.SpecialTerms.NO_INDEX;
+import static io.unidatum.exchange.engine.state.SpecialTermRecords.NO_INDEX;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
@@ -16,7 +16,7 @@ import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderExtras;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTerms;
+import io.unidatum.exchange.engine.state.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**
@@ -30,7 +30,7 @@ final class ReplacedOrders {
 
     private final OrderRecords orders;
     private final OrderExtras extras;
-    private final SpecialTerms terms;
+    private final SpecialTermRecords terms;
     private final ListTerms lists;
     private final OrderFunds funds;
     private final int[] members = new int[MAX_ORDERS];

@@ -67,7 +67,8 @@ public final class MarketJson {
                     .add(Amounts.text(order.quantity()))
                     .add(Long.toString(order.id()));
         }
-        return Json.text(json.put("status", InstrumentInfo.name(change.status())).put("time", time(change.timeNs())));
+        return Json.text(
+                json.put("status", InstrumentInfo.name(change.status())).put("time", time(change.timeNs())));
     }
 
     static String orderEvents(final LiveMarket market, final OrderUpdate update) {
@@ -81,7 +82,8 @@ public final class MarketJson {
                 .put("symbol", market.symbol());
         final ArrayNode events = json.putArray("events");
         update.events().forEach(event -> orderEvent(event, events.addObject()));
-        return Json.text(json.put("status", InstrumentInfo.name(update.status())).put("time", time(update.timeNs())));
+        return Json.text(
+                json.put("status", InstrumentInfo.name(update.status())).put("time", time(update.timeNs())));
     }
 
     private static void orderEvent(final OrderEvent event, final ObjectNode json) {

@@ -30,7 +30,8 @@ public record CommandOrigin(
         COUNTED
     }
 
-    public CommandOrigin(final Caller caller, final GatewayRequestId requestId, final long connectionId, final Source source) {
+    public CommandOrigin(
+            final Caller caller, final GatewayRequestId requestId, final long connectionId, final Source source) {
         this(caller, requestId, connectionId, source, Turn.NONE, RequestTime.now());
     }
 
@@ -39,7 +40,8 @@ public record CommandOrigin(
         this(caller, requestId, connectionId, Source.HTTP);
     }
 
-    public static CommandOrigin ofSession(final Caller caller, final GatewayRequestId requestId, final long connectionId) {
+    public static CommandOrigin ofSession(
+            final Caller caller, final GatewayRequestId requestId, final long connectionId) {
         return new CommandOrigin(caller, requestId, connectionId, Source.SESSION);
     }
 

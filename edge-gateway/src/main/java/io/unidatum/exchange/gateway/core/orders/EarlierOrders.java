@@ -66,7 +66,8 @@ public final class EarlierOrders {
      * Finds the newest order with the given id, and the rest of its list if the request is a list. A lookup that fails
      * is IN_DOUBT, because clients take any other error to mean that nothing was placed.
      */
-    CompletableFuture<List<OrderRecord>> newest(final long account, final PlacementRequest placement, final OrderRef name) {
+    CompletableFuture<List<OrderRecord>> newest(
+            final long account, final PlacementRequest placement, final OrderRef name) {
         return finder.latest(account, name.orderId(), name.clientOrderId())
                 .thenCompose(order -> withList(placement, order))
                 .exceptionally(failure -> {

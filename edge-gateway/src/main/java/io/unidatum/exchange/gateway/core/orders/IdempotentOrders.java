@@ -137,7 +137,8 @@ public final class IdempotentOrders {
     /** Cancels an order and places another in one command, under the same rule as {@link #place}. */
     public CompletableFuture<Outcome> replace(
             final Request request, final String key, final Cancellation old, final OrderSpec order) {
-        final PlacementRequest placement = placement(order, (origin, sized) -> entry.submitReplacement(origin, old, sized));
+        final PlacementRequest placement =
+                placement(order, (origin, sized) -> entry.submitReplacement(origin, old, sized));
         return key == null
                 ? place(request.origin(null), placement)
                 : attempt(new Retry(request, key, placement, true), key, 0);

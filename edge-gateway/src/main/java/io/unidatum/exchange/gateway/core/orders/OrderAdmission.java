@@ -159,7 +159,9 @@ public final class OrderAdmission {
         final AdmissionResult rate = source == Source.COUNTED
                 ? AdmissionResult.ADMITTED
                 : (source == Source.TEST ? testLimit : rateLimit).tryAdmit(account, orders);
-        return rate == AdmissionResult.ADMITTED && access == Access.WITHDRAW && !commandLimits.tryAdmitWithdrawal(account)
+        return rate == AdmissionResult.ADMITTED
+                        && access == Access.WITHDRAW
+                        && !commandLimits.tryAdmitWithdrawal(account)
                 ? AdmissionResult.WITHDRAWALS_RATE_LIMITED
                 : rate;
     }

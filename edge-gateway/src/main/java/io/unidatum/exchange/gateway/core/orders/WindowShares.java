@@ -81,7 +81,8 @@ public final class WindowShares {
         return take(orderReserve, account, commands, isOpen ? COMMON : REFUSED);
     }
 
-    private static Slots take(final SlotReserve reserve, final long account, final int commands, final Slots otherwise) {
+    private static Slots take(
+            final SlotReserve reserve, final long account, final int commands, final Slots otherwise) {
         final Runnable release = reserve.tryTake(account, commands);
         return release == null ? otherwise : new Slots(Slots.Kind.RESERVED, release);
     }

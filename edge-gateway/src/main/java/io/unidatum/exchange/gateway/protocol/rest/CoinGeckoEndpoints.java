@@ -93,7 +93,8 @@ final class CoinGeckoEndpoints {
     }
 
     /** Returns the newest trades of the requested period, whose end includes its whole second or millisecond. */
-    private CompletableFuture<List<FeedMessage.Trade>> candidates(final InstrumentInfo market, final ApiRequest request) {
+    private CompletableFuture<List<FeedMessage.Trade>> candidates(
+            final InstrumentInfo market, final ApiRequest request) {
         final long start = request.number("start_time", 0, 0, Long.MAX_VALUE);
         final long end = request.number("end_time", 0, 0, Long.MAX_VALUE - 1);
         if (start == 0 && end == 0) {

@@ -57,7 +57,8 @@ record LiveMarketData(Core core) {
         if (isOne) {
             status.require(named.get(0));
         }
-        final List<InstrumentInfo> candidates = named == null ? core.instruments().all() : named;
+        final List<InstrumentInfo> candidates =
+                named == null ? core.instruments().all() : named;
         return core.markets()
                 .queryAll(candidates.stream().filter(status::matches).toList(), hasData, query)
                 .thenApply(responses -> isOne ? responses.get(0) : Json.array().addAll(responses));

@@ -35,7 +35,8 @@ public final class SpotMarketJson {
     }
 
     /** Adds the price and quantity of a side's best level. Both are 0 if the side is empty. */
-    public static void putBest(final ObjectNode json, final BestLevels side, final String price, final String quantity) {
+    public static void putBest(
+            final ObjectNode json, final BestLevels side, final String price, final String quantity) {
         final FeedMessage.Levels best = side.top(1);
         final boolean isEmpty = best.prices().length == 0;
         json.put(price, Decimals.text(isEmpty ? 0 : best.prices()[0]))

@@ -41,7 +41,19 @@ final class BookReader implements MarketListener {
 
     BookReader(final MarketHub hub, final Channel channel) {
         final InstrumentInfo instrument = new InstrumentInfo(
-                1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0, InstrumentInfo.CollarRules.NONE);
+                1,
+                "DEC/USD",
+                1,
+                2,
+                "DEC",
+                "USD",
+                1,
+                1,
+                1,
+                1,
+                InstrumentStatus.OPEN,
+                0,
+                InstrumentInfo.CollarRules.NONE);
         subscription = hub.subscribe(this, channel, instrument, MarketHub.MAX_LEVELS, null);
     }
 

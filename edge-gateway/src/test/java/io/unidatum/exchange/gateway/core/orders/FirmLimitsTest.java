@@ -20,7 +20,8 @@ class FirmLimitsTest {
     void shouldShareOrdersASecond() {
         final OrderRateLimit limit = new OrderRateLimit(100, 1, keys::firmOf, () -> 0);
         assertThat(limit.tryAdmit(2001, 1)).isEqualTo(AdmissionResult.ADMITTED);
-        assertThat(List.of(limit.tryAdmit(2002, 1), limit.tryAdmit(1001, 1))).contains(AdmissionResult.FIRM_RATE_LIMITED);
+        assertThat(List.of(limit.tryAdmit(2002, 1), limit.tryAdmit(1001, 1)))
+                .contains(AdmissionResult.FIRM_RATE_LIMITED);
         assertThat(limit.tryAdmit(1002, 1)).isEqualTo(AdmissionResult.ADMITTED);
     }
 

@@ -43,6 +43,22 @@ class GroupOutcomeReaderTest {
     }
 
     @Test
+    void shouldSummariseTheOutcomesWithoutExpandingThem() {
+        for (int i = 0; i < 100; i++) {
+            assertThat(read(response(outcomes(i % 4)))).isTrue();
+
+            long lastSequence = 0;
+            long time = 0;
+            for (int index = 0; index < reader.count(); index++) {
+                lastSequence = Math.max(lastSequence, reader.outcome(index).lastSequence());
+                time = reader.outcome(index).replayed() == BooleanType.FALSE ? TIME : time;
+            }
+            assertThat(reader.lastSequence()).isEqualTo(lastSequence);
+            assertThat(reader.executionTime()).isEqualTo(time);
+        }
+    }
+
+    @Test
     void shouldRefuseAResponseOfAnyOtherLength() {
         final byte[] response = response(outcomes(8));
 

@@ -2,7 +2,7 @@ package io.unidatum.exchange.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.base.Progress;
+import io.unidatum.exchange.engine.base.ProgressCounter;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class DepositIdSortTest {
                 .toList();
 
         assertThat(deposits.image().byId().map(Arrays::toString)).isEqualTo(expected);
-        deposits.resequence(0, new Progress(() -> {}));
+        deposits.resequence(0, new ProgressCounter(() -> {}));
         assertThat(deposits.image().inOrder().map(Arrays::toString)).isEqualTo(expected);
     }
 }

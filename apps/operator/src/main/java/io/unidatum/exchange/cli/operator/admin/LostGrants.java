@@ -47,7 +47,9 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
     /** A customer's lost sign-up matters only if money has arrived. */
     private static boolean needsAccount(final RecordedChange change) {
         return change.is(RecordedChange.DEPOSIT)
-                || change.is(RecordedChange.ACCOUNT) && change.account() < ReservedAccounts.FIRST_PERSON && isActive(change);
+                || change.is(RecordedChange.ACCOUNT)
+                        && change.account() < ReservedAccounts.FIRST_PERSON
+                        && isActive(change);
     }
 
     private Optional<String> command(final RecordedChange change) throws SQLException {
@@ -81,7 +83,8 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
                 (change.number("amount") > 0 || !change.text("kind").equals("MOVE"))
                         && !ledger.hasBalanceChange(change, RestoredLedger.repetitions(change, changes));
             case RecordedChange.ACCOUNT -> isActive(change) && hasOtherTerms(change);
-            case RecordedChange.API_KEY -> change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
+            case RecordedChange.API_KEY ->
+                change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
             case RecordedChange.PRINCIPAL -> change.flag("enabled") && grantsMore(change);
             // Opening a market would override the restore's halt, and a timed status would lose its end.
             case "InstrumentStatusChanged" ->
@@ -116,7 +119,8 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
         if (ledger.isSuperseded(limit)) {
             return Optional.empty();
         }
-        final RecordedChange probe = new RecordedChange(0, limit.time(), RecordedChange.API_KEY, limit.account(), limit.fields("apiKeyId"));
+        final RecordedChange probe =
+                new RecordedChange(0, limit.time(), RecordedChange.API_KEY, limit.account(), limit.fields("apiKeyId"));
         final Optional<RecordedChange> lostKey = changes.stream()
                 .filter(key -> key.is(RecordedChange.API_KEY) && !differ(key, limit, "apiKeyId"))
                 .findAny();

@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
 record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations revocations) {
     /** Ends or debits the withdrawals that a bank or custodian has paid, and ends those that had failed. */
     void book(final List<RecordedChange> changes) throws SQLException {
-        final List<RecordedChange> withdrawals =
-                changes.stream().filter(change -> change.is(RecordedChange.WITHDRAWAL)).toList();
+        final List<RecordedChange> withdrawals = changes.stream()
+                .filter(change -> change.is(RecordedChange.WITHDRAWAL))
+                .toList();
         final Set<Long> paid = withdrawals.stream()
                 .filter(withdrawal -> state(withdrawal) == WithdrawalState.COMPLETED)
                 .map(withdrawal -> withdrawal.number("id"))

@@ -75,8 +75,10 @@ public final class Payability {
             final Map<Long, Set<PaymentObstacle>> found)
             throws SQLException {
         // The events that the ledger lacks may pause an asset, or start the hold of a restore.
-        final long sequence =
-                withdrawals.stream().mapToLong(ClusterWithdrawal::sequence).max().orElseThrow();
+        final long sequence = withdrawals.stream()
+                .mapToLong(ClusterWithdrawal::sequence)
+                .max()
+                .orElseThrow();
         isBehind = isBehind || !awaitLedger(connection, sequence);
         final Set<String> paused = CheckRecords.pausedAssets(connection);
         final Map<Long, Check> checks = new HashMap<>();

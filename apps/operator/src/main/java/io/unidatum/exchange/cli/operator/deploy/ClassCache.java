@@ -48,7 +48,7 @@ public final class ClassCache {
      * Creates an instance.
      *
      * @param training the command that is run to determine which classes to cache.
-     * @param includesZgc whether to build the cache for ZGC too, which nodes and gateways use in the server profile.
+     * @param includesZgc whether to build the cache for ZGC too, which gateways use in the server profile.
      *     That takes a second training run.
      */
     public ClassCache(final Path distribution, final String training, final boolean includesZgc) {

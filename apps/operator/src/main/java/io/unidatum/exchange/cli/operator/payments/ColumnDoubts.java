@@ -22,7 +22,8 @@ final class ColumnDoubts {
     private final List<Line> withoutAmount;
 
     /** {@code rows} has one row for each line of the sheet. */
-    ColumnDoubts(final Sheet sheet, final RowReader reader, final List<PaymentRow> rows, final CsvBalanceCheck balances) {
+    ColumnDoubts(
+            final Sheet sheet, final RowReader reader, final List<PaymentRow> rows, final CsvBalanceCheck balances) {
         this.sheet = sheet;
         this.reader = reader;
         header = sheet.header();

@@ -89,7 +89,8 @@ final class CsvBalanceCheck {
                 .findFirst()
                 .map(reading -> explained(difference, reading))
                 .or(() -> inverted(difference))
-                .or(() -> Optional.of(ImportDoubt.warning(-1, difference + ". The export may be filtered or incomplete")));
+                .or(() -> Optional.of(
+                        ImportDoubt.warning(-1, difference + ". The export may be filtered or incomplete")));
     }
 
     /** Only the order of the dates counts, because balances before each row look like inverted signs in reverse. */

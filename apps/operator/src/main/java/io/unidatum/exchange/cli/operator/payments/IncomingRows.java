@@ -34,7 +34,10 @@ final class IncomingRows {
 
     /** {@code payments} has one row for each line of the sheet. */
     IncomingRows(
-            final Sheet sheet, final RowReader reader, final List<PaymentRow> payments, final CsvBalanceCheck balances) {
+            final Sheet sheet,
+            final RowReader reader,
+            final List<PaymentRow> payments,
+            final CsvBalanceCheck balances) {
         this.sheet = sheet;
         this.balances = balances;
         for (int i = 0; i < payments.size(); i++) {
@@ -93,7 +96,8 @@ final class IncomingRows {
     }
 
     /** Returns a doubt about some rows, if there are any. The first of the meanings is shown as an option. */
-    Optional<ImportDoubt> doubt(final int index, final List<Row> suspects, final String suspicion, final String... meanings) {
+    Optional<ImportDoubt> doubt(
+            final int index, final List<Row> suspects, final String suspicion, final String... meanings) {
         if (suspects.isEmpty()) {
             return Optional.empty();
         }

@@ -122,8 +122,11 @@ public record RestoredLedger(Connection connection) {
             }
             if (firm == 0 || Sql.is(connection, HAS_SUB_ACCOUNT, change.account(), firm)) {
                 changes.add(change);
-            } else if (change.is(RecordedChange.DEPOSIT) || change.is(RecordedChange.BALANCE) || change.is(RecordedChange.WITHDRAWAL)) {
-                changes.add(new RecordedChange(change.sequence(), change.time(), change.event(), firm, change.details()));
+            } else if (change.is(RecordedChange.DEPOSIT)
+                    || change.is(RecordedChange.BALANCE)
+                    || change.is(RecordedChange.WITHDRAWAL)) {
+                changes.add(
+                        new RecordedChange(change.sequence(), change.time(), change.event(), firm, change.details()));
             }
         }
         changes.sort(OLDEST_FIRST);
@@ -168,7 +171,8 @@ public record RestoredLedger(Connection connection) {
         }
         final List<RecordedChange> latest = audited(change, change.subject(), 1);
         if (latest.isEmpty() && change.is(RecordedChange.PRINCIPAL)) {
-            return Optional.ofNullable(Sql.find(connection, FIRST_OPERATOR, RecordedChange::read, change.text("publicKey")));
+            return Optional.ofNullable(
+                    Sql.find(connection, FIRST_OPERATOR, RecordedChange::read, change.text("publicKey")));
         }
         return latest.stream().findFirst();
     }
@@ -233,7 +237,8 @@ public record RestoredLedger(Connection connection) {
         return PAID.formatted(withdrawalId) + payment.substring(0, Math.min(payment.length(), DIGITS_IN_REASON));
     }
 
-    private List<RecordedChange> audited(final RecordedChange change, final ObjectNode fields, final int limit) throws SQLException {
+    private List<RecordedChange> audited(final RecordedChange change, final ObjectNode fields, final int limit)
+            throws SQLException {
         final String account = change.account() == 0 ? "account_id IS NULL" : "account_id = " + change.account();
         return Sql.list(
                 connection,

@@ -29,7 +29,9 @@ class RestoredLedgerTest {
                 AUDIT.formatted(1, "BalanceChanged", 1001, REFUND) + AUDIT.formatted(2, "BalanceChanged", 1001, REFUND);
         final String repair = AUDIT.formatted(3, "BalanceChanged", 1001, REFUND);
 
-        assertThat(changesOf(first, repair)).extracting(RecordedChange::sequence).containsExactly(2L, 3L);
+        assertThat(changesOf(first, repair))
+                .extracting(RecordedChange::sequence)
+                .containsExactly(2L, 3L);
     }
 
     @Test

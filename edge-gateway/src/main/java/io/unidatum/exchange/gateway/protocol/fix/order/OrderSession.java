@@ -257,7 +257,9 @@ final class OrderSession {
     CommandOrigin origin(final String kind, final String name) {
         // An Idempotency-Key cannot contain a line feed, so these ids never collide with REST's.
         return CommandOrigin.ofSession(
-                client.caller(), GatewayRequestId.of(client.caller(), "fix " + kind + '\n' + name), watch.connectionId());
+                client.caller(),
+                GatewayRequestId.of(client.caller(), "fix " + kind + '\n' + name),
+                watch.connectionId());
     }
 
     /** Sends a response and marks its request as settled. */

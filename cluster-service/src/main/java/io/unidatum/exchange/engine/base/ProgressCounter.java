@@ -4,13 +4,13 @@ package io.unidatum.exchange.engine.base;
  * Counts the steps of a long task that writes no events, and regularly reports progress to the host. Otherwise clients
  * would take the silence for a dead leader and give up their sessions.
  */
-public final class Progress {
+public final class ProgressCounter {
     private static final int STEPS_PER_REPORT = 1 << 14;
 
     private final Runnable listener;
     private int steps;
 
-    public Progress(final Runnable listener) {
+    public ProgressCounter(final Runnable listener) {
         this.listener = listener;
     }
 

@@ -31,7 +31,7 @@ import io.unidatum.exchange.sbe.common.OrderPlace;
  *
  * <p>Indexes and the place are stored plus one, so that zero means that there is none.
  */
-public final class SpecialTerms extends RecordTable {
+public final class SpecialTermRecords extends RecordTable {
     /** The index of an order that is not in a heap, or not among the trailing stops. */
     public static final int NO_INDEX = -1;
 
@@ -54,7 +54,7 @@ public final class SpecialTerms extends RecordTable {
     private final OrderRecords orders;
     private final OrderExtras extras;
 
-    SpecialTerms(final OrderRecords orders, final OrderExtras extras) {
+    SpecialTermRecords(final OrderRecords orders, final OrderExtras extras) {
         super(WORDS);
         this.orders = orders;
         this.extras = extras;
