@@ -82,11 +82,23 @@ class LauncherRuntimeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:+UseZGC", "-XX:-UseZGC -XX:+UseParallelGC"})
-    void shouldGiveAServerNodeNoSecondCollector(final String options) throws IOException {
-        assertThat(launch("node", Map.of("JVM_PROFILE", "server", "EXCHANGE_JAVA_OPTS", options)))
-                .contains(options)
-                .doesNotContain("UseG1GC", "NewSize");
+    @CsvSource({
+        "EXCHANGE_JAVA_OPTS, -XX:+UseZGC",
+        "EXCHANGE_JAVA_OPTS, -XX:-UseZGC -XX:+UseParallelGC",
+        "EXCHANGE_JAVA_OPTS, -XX:-UseG1GC",
+        "JAVA_TOOL_OPTIONS, -XX:+UseZGC"
+    })
+    void shouldGiveAServerNodeNoSecondCollector(final String variable, final String options) throws IOException {
+        assertThat(launch("node", Map.of("JVM_PROFILE", "server", variable, options)))
+                .contains("ExchangeCommand node")
+                .doesNotContain("+UseG1GC", "NewSize", "HugePages");
+    }
+
+    @Test
+    void shouldLeaveReservedHugePagesToTheOperator() throws IOException {
+        assertThat(launch("node", Map.of("JVM_PROFILE", "server", "EXCHANGE_JAVA_OPTS", "-XX:+UseLargePages")))
+                .contains("+UseG1GC")
+                .doesNotContain("TransparentHugePages");
     }
 
     @Test

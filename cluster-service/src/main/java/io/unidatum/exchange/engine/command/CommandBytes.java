@@ -9,14 +9,14 @@ import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 
 /**
- * Reads the fields of the frequent commands where they lie, given the index of the SBE header. Nothing is checked, so
+ * Reads the fields of the frequent commands in place, given the index of the SBE header. Nothing is checked, so
  * the array must have room for a NewOrder from there.
  */
 public final class CommandBytes {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    public static final int NEW_ORDER_LENGTH = BLOCK + NewOrderDecoder.BLOCK_LENGTH;
-    public static final int CANCEL_LENGTH = BLOCK + CancelOrderDecoder.BLOCK_LENGTH;
+    private static final int NEW_ORDER_LENGTH = BLOCK + NewOrderDecoder.BLOCK_LENGTH;
+    private static final int CANCEL_LENGTH = BLOCK + CancelOrderDecoder.BLOCK_LENGTH;
 
     private CommandBytes() {}
 

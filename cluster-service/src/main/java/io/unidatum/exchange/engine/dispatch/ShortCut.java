@@ -5,6 +5,7 @@ import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import io.unidatum.exchange.engine.command.CommandBytes;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.OrderExecution;
+import io.unidatum.exchange.engine.matching.TriggerCascade;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Sender;
@@ -17,12 +18,13 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
  * gets every command that the short cut declines.
  *
  * <p>A forgotten check here would bypass a rule about money. The short cut is therefore closed unless the exchange, the
- * account and the market each say that they are plain. Each of them lists the states that are plain, so a new state is
- * not. In particular, a new rule needs a new encoding version, and {@link ExchangeState#isPlain} is false in that version.
+ * account and the market each say that they are plain. Each of them lists the states that are plain, so a new state
+ * closes the short cut. A new rule needs a new encoding version, in which {@link ExchangeState#isPlain} is false.
  */
 public final class ShortCut {
     private final ExchangeState state;
     private final AccountRegistry accounts;
+    private final TriggerCascade cascade;
     private final NumberedCommand command;
     private final PlainOrders orders;
 
@@ -38,6 +40,7 @@ public final class ShortCut {
             final GroupResponse response) {
         this.state = state;
         this.accounts = state.accounts;
+        this.cascade = execution.cascade();
         command = new NumberedCommand(state, response);
         orders = new PlainOrders(state, new PlainExecution(state, framer, events, executor, execution, command));
     }
@@ -71,18 +74,23 @@ public final class ShortCut {
             final int end) {
         final byte[] in = group.buffer().byteArray();
         long reviewedTradeId = state.nextTradeId();
-        boolean isOpen = isEnabled && state.isPlain();
+        boolean isOpen = isOpen();
         int index = start;
         while (isOpen && index < end && takes(group, in, index, firstNumber + index, lookahead)) {
             index++;
             // Trades can add positions and balances. Nothing else in the short cut can end the exchange's plain state.
             if (state.nextTradeId() != reviewedTradeId) {
                 reviewedTradeId = state.nextTradeId();
-                isOpen = state.isPlain();
+                isOpen = isOpen();
             }
         }
         count += index - start;
         return index;
+    }
+
+    /** Triggered orders that are still queued must be executed by the next command, which takes the general path. */
+    private boolean isOpen() {
+        return isEnabled && state.isPlain() && !cascade.hasWork();
     }
 
     private boolean takes(

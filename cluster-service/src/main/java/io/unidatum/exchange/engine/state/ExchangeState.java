@@ -122,6 +122,7 @@ public final class ExchangeState extends VersionGates {
                 && !barrier.isActive()
                 && !overdue.mayExist()
                 && !retention.isOrderEntrySuspended()
+                && !spendingLimits.isAnyTouched()
                 && capacity.hasAmpleRoomFor(CommandRules.MAX_GROUP_COMMANDS);
     }
 

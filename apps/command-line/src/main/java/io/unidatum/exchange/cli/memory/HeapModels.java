@@ -11,9 +11,9 @@ import io.unidatum.exchange.protocol.Resource;
 /**
  * The models of the processes whose heap grows with the exchange.
  *
- * <p>Sizes include indexes, and assume the 8-byte references of ZGC. The serial collector's objects are about a fifth
- * smaller, but it keeps a third of the heap for new objects, so the same figures serve both. The adapters
- * always have 4-byte references.
+ * <p>Sizes include indexes, and assume the 8-byte references of ZGC, which large gateways use and which an operator
+ * may choose for nodes. The serial collector's objects are about a fifth smaller, but it keeps a third of the heap for
+ * new objects, so the same figures serve every collector. The adapters always have 4-byte references.
  */
 public final class HeapModels {
     /** The state machine allocates nothing in steady state, so its collector needs little room. */
