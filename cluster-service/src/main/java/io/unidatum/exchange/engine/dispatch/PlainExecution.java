@@ -54,7 +54,7 @@ final class PlainExecution {
         this.command = command;
     }
 
-    /** Writes the acceptance of a new order, whose hold has been placed. {@link #rest} or {@link #match} must follow. */
+    /** Writes the acceptance of an order whose hold has been placed. {@link #rest} or {@link #match} must follow. */
     void announce(final int order, final int account, final Instrument instrument, final int balance) {
         final MessagePacker to = beginEvents(OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH);
         final long available = accounts.availableAt(balance);
