@@ -20,6 +20,7 @@ import io.unidatum.exchange.benchmarks.path.DurablePathBenchmark;
 import io.unidatum.exchange.benchmarks.path.FeedProgram;
 import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
+import io.unidatum.exchange.benchmarks.retention.PagingProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
 import io.unidatum.exchange.benchmarks.settlement.SettlementBenchmark;
 import io.unidatum.exchange.benchmarks.view.ViewProgram;
@@ -300,6 +301,22 @@ public final class Benchmarks implements TaskCatalogue {
                         """,
                         RetentionProgram.class,
                         "-Xmx1g -XX:+UseSerialGC"),
+                forked(
+                        "paging",
+                        "Pages of fills, orders and entries with many markets, and after a year of daily partitions",
+                        """
+                        PART       markets, days, or all; default: all
+                        MARKETS    markets, in all of which the busy account trades; default: 200
+                        TRADES     trades for markets, with up to 1 kB each; default: 10000000
+                        FROM       a commit or a distribution's folder: in markets, that build and this one take
+                                   turns; default: none
+                        DAYS       days that are archived, before yesterday and today; default: 365
+                        DAY_TRADES trades on each of these days; default: 500
+                        TURNS      measured turns of each page; default: 15
+                        FOLDER     folder for all data; default: a temporary one
+                        """,
+                        PagingProgram.class,
+                        "-Xmx512m -XX:+UseSerialGC"),
                 forked(
                         "settlement",
                         "Trades through PostgreSQL onto a DeCoin node of limited speed, pooled and segregated",

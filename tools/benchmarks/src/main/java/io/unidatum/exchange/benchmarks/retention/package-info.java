@@ -1,2 +1,5 @@
-/** Measures reconciliation, history requests and archiving on a large generated ledger. */
+/**
+ * Measures generated ledgers. {@code RetentionProgram} covers reconciliation, history requests and archiving on a large
+ * one. {@code PagingProgram} covers the cost of a page with many markets or many partitions.
+ */
 package io.unidatum.exchange.benchmarks.retention;
