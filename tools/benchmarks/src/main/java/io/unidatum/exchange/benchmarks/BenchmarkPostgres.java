@@ -33,7 +33,7 @@ public final class BenchmarkPostgres implements AutoCloseable {
     }
 
     /**
-     * Starts a server and prints its version and settings.
+     * Starts a server and prints its version, its settings and how it was built.
      *
      * @param settings {@code FOLDER} is the parent of the data folder; the default is the system's temporary folder.
      */
@@ -42,6 +42,7 @@ public final class BenchmarkPostgres implements AutoCloseable {
                 new BenchmarkPostgres(Files.createTempDirectory(Cleanup.parent(settings), "bench-postgres"));
         System.out.println("PostgreSQL " + postgres.one(MAINTENANCE, "SHOW server_version") + ", settings "
                 + String.join(" ", PostgresProfile.SERVER.settings()));
+        RunningPostgres.confirmBelow(postgres.folder, settings);
         return postgres;
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,11 @@ public final class Cleanup implements AutoCloseable {
         final Path folder = Files.createTempDirectory(parent(settings), name);
         add(() -> delete(folder));
         return folder;
+    }
+
+    /** Creates a temporary folder for programs. It ignores {@code FOLDER}, whose disk may forbid executing them. */
+    public Path programFolder() throws IOException {
+        return folder(new Settings(Map.of()), "bench-programs");
     }
 
     /** Returns the parent of all benchmark folders, creating it if necessary. */

@@ -190,6 +190,7 @@ public final class Benchmarks implements TaskCatalogue {
                                      runs only if it is named, and needs a build from 0.4.0 on
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         isComparison ? DurablePathBenchmark.class : PathProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
@@ -211,6 +212,7 @@ public final class Benchmarks implements TaskCatalogue {
                         JVM_PROFILE  server: production's options, with figures named feed.server.*; default: small
                         FOLDER       folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         FeedProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
@@ -227,6 +229,7 @@ public final class Benchmarks implements TaskCatalogue {
                         PREPARE     no: do not bring the builds' class caches up to date; default: yes
                         FOLDER      folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         ArrivalsBenchmark.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
@@ -251,6 +254,7 @@ public final class Benchmarks implements TaskCatalogue {
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         FOLDER       folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         isComparison ? OverloadBenchmark.class : CurveProgram.class,
                         "-Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
@@ -266,6 +270,8 @@ public final class Benchmarks implements TaskCatalogue {
                         DURATION_S           seconds for each flow, load and build; default: 12
                         TURNS                turns into which these seconds are divided; default: 3
                         ROUNDS               times that each build starts afresh; figures are medians; default: 1
+                        STAGES               above 1: each load is repeated this often in the growing database, with a
+                                             checkpoint in each turn, and copy is skipped; default: 1
                         COMMANDS_PER_SECOND  commands generated in advance for each saturated second; default: 100000
                         FROM                 a commit from 0.4.0 on, or a distribution's folder: that build and
                                              this one take turns; default: none
@@ -274,6 +280,7 @@ public final class Benchmarks implements TaskCatalogue {
                         SEED                 seed of the generated flows; default: 1
                         FOLDER               the servers' data, on the disk to measure; default: a temporary folder
                         JVM_PROFILE, EXCHANGE_JAVA_OPTS: as for the adapter; the default profile is server
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         LedgerBenchmark.class,
                         // Each build's launcher supplies the options of its adapter.
@@ -287,6 +294,7 @@ public final class Benchmarks implements TaskCatalogue {
                         PAGES   pages of each kind; default: 200
                         FOLDER  folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         HistoryProgram.class,
                         "-Xmx256m -XX:+UseSerialGC"),
@@ -298,6 +306,7 @@ public final class Benchmarks implements TaskCatalogue {
                         ACCOUNTS     accounts that trade, with 12 balances each; default: 2000
                         SWITCH_MONTH months before the switch to the compact layout; 20: never; default: 1
                         FOLDER       folder for all data; default: a temporary one
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         RetentionProgram.class,
                         "-Xmx1g -XX:+UseSerialGC"),
@@ -314,6 +323,7 @@ public final class Benchmarks implements TaskCatalogue {
                         DAY_TRADES trades on each of these days; default: 500
                         TURNS      measured turns of each page; default: 15
                         FOLDER     folder for all data; default: a temporary one
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         PagingProgram.class,
                         "-Xmx512m -XX:+UseSerialGC"),
@@ -337,6 +347,7 @@ public final class Benchmarks implements TaskCatalogue {
                         SEED       seed of the generated trades; default: 1
                         FOLDER     PostgreSQL's data, on the disk to measure; default: a temporary folder
                         JVM_PROFILE, EXCHANGE_JAVA_OPTS: as for the adapter; the default profile is server
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         SettlementBenchmark.class,
                         "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
@@ -350,6 +361,7 @@ public final class Benchmarks implements TaskCatalogue {
                         DELAY_MS    round trip to each node; default: 100
                         BUDGET      the network's requests_per_second; default: 0, no limit
                         FOLDER      PostgreSQL's data, on the disk to measure; default: a temporary folder
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         ChainsProgram.class,
                         "-Xmx256m -XX:+UseSerialGC"),
@@ -371,6 +383,7 @@ public final class Benchmarks implements TaskCatalogue {
                         RUN     folder for each step's output; steps that are complete there are not measured again;
                                 default: target/benchmarks/COMMIT
                         FOLDER  folder for all data, on the disk to measure; default: a temporary one
+                        POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
                         PageProgram.class,
                         "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),

@@ -1,11 +1,15 @@
 package io.unidatum.exchange.benchmarks.catalogue;
 
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.InstalledPostgres;
 import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,8 +24,27 @@ final class ForkedProgram {
     /** Returns the program's exit code. */
     static int run(final Class<?> program, final List<String> jvmOptions, final List<String> arguments)
             throws IOException, InterruptedException {
-        final List<String> options = new ArrayList<>(jvmOptions);
-        options.addAll(Machine.accessOptions());
+        final Optional<InstalledPostgres> installed;
+        try {
+            installed = InstalledPostgres.of(Settings.ofEnvironment());
+        } catch (final IllegalArgumentException ex) {
+            System.out.println("FAILED: " + ex.getMessage());
+            return 1;
+        }
+        try (Cleanup cleanup = new Cleanup()) {
+            final List<String> options = new ArrayList<>(jvmOptions);
+            options.addAll(Machine.accessOptions());
+            if (installed.isPresent()) {
+                options.add(installed.get().javaOption(System.getProperty("java.class.path"), cleanup.programFolder()));
+            }
+            final Process process = start(program, options, arguments);
+            cleanup.add(() -> stop(process));
+            return process.waitFor();
+        }
+    }
+
+    private static Process start(final Class<?> program, final List<String> options, final List<String> arguments)
+            throws IOException {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
@@ -31,9 +54,7 @@ final class ForkedProgram {
         command.addAll(arguments);
         System.out.println("JVM options: " + String.join(" ", options));
         System.out.flush();
-        final Process process = new ProcessBuilder(command).inheritIO().start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process), "benchmark-stop"));
-        return process.waitFor();
+        return new ProcessBuilder(command).inheritIO().start();
     }
 
     /** Terminates the benchmark, giving it time to stop its own child processes. */

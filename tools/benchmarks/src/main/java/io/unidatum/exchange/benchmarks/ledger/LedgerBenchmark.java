@@ -40,6 +40,7 @@ public final class LedgerBenchmark {
         // A wrong setting is reported before an earlier build is compiled.
         LedgerPart.chosen(settings);
         LoadKind.chosen(settings);
+        stages(settings);
     }
 
     public static void main(final String[] arguments) throws IOException, InterruptedException, SQLException {
@@ -75,6 +76,11 @@ public final class LedgerBenchmark {
         return settings.count("RATE", 4_000, GeneratedJournal.TICKS_PER_SECOND);
     }
 
+    /** Returns how often each flow repeats its loads in the same database. */
+    static int stages(final Settings settings) {
+        return settings.count("STAGES", 1, 1);
+    }
+
     /** Returns whether both builds kept up with every paced load. */
     static boolean isSustained(final TurnResults results, final int rate) {
         final String suffix = LoadKind.PACED.label() + FlowRun.ORDERS_PER_SECOND;
@@ -100,9 +106,8 @@ public final class LedgerBenchmark {
 
     private Turns start(final Contender contender) throws IOException {
         return new BuildProgram(contender, MeasuredLedgerProgram.class, settings)
-                .with("FOLDER", contender.cleanup().folder(settings, "bench-ledger"))
                 // Version 0.4.0 would otherwise run an idle companion, and a connection pool for it.
                 .with("SETTLEMENT", "no")
-                .startAs("ledger", OPTIONS);
+                .startWithPostgres("ledger", OPTIONS, contender.cleanup().folder(settings, "bench-ledger"));
     }
 }

@@ -52,7 +52,7 @@ public final class MeasuredLedgerProgram {
         final Traffic traffic = LedgerBenchmark.traffic(settings);
         final GeneratedJournal journal = new GeneratedJournal(flow, LedgerBenchmark.rate(settings), traffic, seed);
         try (MeasuredLedger ledger = new MeasuredLedger(postgres, part.label(), journal, settings)) {
-            final FlowRun run = new FlowRun(ledger, postgres.pid(), settings);
+            final FlowRun run = new FlowRun(ledger, postgres, settings);
             run.warmUp(flow.accounts(), traffic.hasGroups());
             if (part == LedgerPart.TRADING && parts.contains(LedgerPart.IDLE)) {
                 // The other build may still be warming up until it has passed the baton too.
@@ -60,6 +60,10 @@ public final class MeasuredLedgerProgram {
                 timeLoneOrders(ledger);
             }
             for (final LoadKind load : LoadKind.chosen(settings)) {
+                if (LedgerBenchmark.stages(settings) > 1) {
+                    run.measureStages(part.label(), load);
+                    continue;
+                }
                 final FlowRun.Result result = run.measure(part.label() + "." + load.label(), load);
                 if (part == LedgerPart.TRADING && load == LoadKind.SATURATED) {
                     printPromise(ledger, result);

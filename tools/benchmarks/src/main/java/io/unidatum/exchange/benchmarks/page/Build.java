@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.page;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.InstalledPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** A distribution of the exchange, whose commands run on this process's JDK. */
 record Build(Path home) {
     /** Any other variable could be a setting, which would change a figure without appearing on the page. */
-    private static final Set<String> INHERITED = Set.of("PATH", "HOME", "USER", "LANG", "LC_ALL", "TMPDIR", "FOLDER");
+    private static final Set<String> INHERITED =
+            Set.of("PATH", "HOME", "USER", "LANG", "LC_ALL", "TMPDIR", "FOLDER", InstalledPostgres.SETTING);
 
     private static final long TIMEOUT_MINUTES = 90;
     private static final long STOP_TIMEOUT_S = 45;

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.benchmarks.page;
 
+import io.unidatum.exchange.benchmarks.InstalledPostgres;
 import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -19,12 +21,13 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
     /**
      * Runs all pending steps, even after one has failed, so that an unattended run gets as far as it can.
      *
-     * @throws IllegalStateException if a step failed, or the run began on another machine or JDK.
+     * @throws IllegalStateException if a step failed, or the run began on another machine, JDK or PostgreSQL.
      */
     void run(final List<BenchmarkExecution> steps) throws IOException, InterruptedException {
         final Map<String, String> facts = new HashMap<>();
         facts.put("machine", Machine.summary());
         facts.put("jdk", System.getProperty("java.vendor") + " " + Runtime.version());
+        facts.put("postgres.home", Settings.ofEnvironment().word(InstalledPostgres.SETTING, "embedded"));
         if (earlier != null) {
             facts.put("from", earlier.commit());
             facts.put("from.version", earlier.version());

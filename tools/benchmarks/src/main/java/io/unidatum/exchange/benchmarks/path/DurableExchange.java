@@ -4,6 +4,7 @@ import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Sample;
+import io.unidatum.exchange.benchmarks.StartedExchange;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,22 +19,22 @@ public final class DurableExchange {
     private static final long MIN_SLICE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final RunningExchange exchange;
+    private final long startUpNs;
     private final Lags lags;
 
-    private DurableExchange(final RunningExchange exchange) {
-        this.exchange = exchange;
+    private DurableExchange(final StartedExchange started) {
+        exchange = started.running();
+        startUpNs = started.startUpNs();
         lags = new Lags(exchange);
     }
 
     /** Returns when the exchange reports that it is ready. {@code cleanup} stops it. */
-    public static DurableExchange start(final Distribution build, final Path folder, final Cleanup cleanup) {
+    public static DurableExchange start(final Distribution build, final Path folder, final Cleanup cleanup)
+            throws IOException {
         final Map<String, String> settings = new HashMap<>(Limits.LIFTED);
         settings.putAll(Flush.DURABLE);
         settings.putAll(Distribution.SAME_JDK);
-        final RunningExchange exchange =
-                cleanup.add(new RunningExchange(build.launcher(), folder.resolve("data"), settings));
-        exchange.start();
-        return new DurableExchange(exchange);
+        return new DurableExchange(StartedExchange.start(build, folder, settings, cleanup));
     }
 
     /** Raises the limit on remembered requests. Builds without that setting have a fixed limit that is high enough. */
@@ -95,6 +96,10 @@ public final class DurableExchange {
     /** Returns the sum of the nodes' election counts. */
     public long elections() {
         return exchange.cluster().elections();
+    }
+
+    long startUpNs() {
+        return startUpNs;
     }
 
     RunningExchange running() {

@@ -1,9 +1,11 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.StartedExchange;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -47,9 +49,8 @@ public final class HistoryProgram {
     private void run() throws Exception {
         try (Cleanup cleanup = new Cleanup()) {
             final Path folder = cleanup.folder(settings, "bench-history");
-            final RunningExchange exchange = cleanup.add(new RunningExchange(
-                    Path.of(System.getenv("EXCHANGE_HOME"), "bin", "exchange"), folder.resolve("data"), Map.of()));
-            exchange.start();
+            final RunningExchange exchange =
+                    StartedExchange.start(Distribution.own(), folder, Map.of(), cleanup).running();
             final long startNs = System.nanoTime();
             StoredHistory.fill(exchange, trades, settings.number("DAYS", 1_000, 1));
             System.out.println(

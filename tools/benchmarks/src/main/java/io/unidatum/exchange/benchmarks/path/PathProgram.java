@@ -11,6 +11,7 @@ import io.unidatum.exchange.benchmarks.Memory;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.StartedExchange;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,8 +87,7 @@ public final class PathProgram {
         final Map<String, String> own = new HashMap<>(Limits.LIFTED);
         own.putAll(isDurable ? Flush.DURABLE : Map.of());
         final RunningExchange exchange =
-                cleanup.add(new RunningExchange(Distribution.own().launcher(), folder.resolve("data"), own));
-        exchange.start();
+                StartedExchange.start(Distribution.own(), folder, own, cleanup).running();
         Limits.raiseRememberedRequests(exchange);
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());

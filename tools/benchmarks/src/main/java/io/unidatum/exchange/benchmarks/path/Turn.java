@@ -88,9 +88,8 @@ final class Turn {
     private void start(final Distribution build, final Cleanup cleanup) throws IOException {
         final Path folder = cleanup.folder(settings, "bench-path");
         put("flush_us", Flush.medianMicros(folder), "us");
-        final long startNs = System.nanoTime();
         exchange = DurableExchange.start(build, folder, cleanup);
-        put("start_s", (System.nanoTime() - startNs) / 1e9, "s");
+        put("start_s", exchange.startUpNs() / 1e9, "s");
         pids.putAll(exchange.pids());
         put("memory_mib", Memory.mebibytes(pids.values()), "MiB");
         pids.put(LOAD, ProcessHandle.current().pid());

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.benchmarks.runner;
 
 import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.InstalledPostgres;
 import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.RunningPostgres;
 import io.unidatum.exchange.benchmarks.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Starts a program from a build's own jars, on this JDK and without that build's class cache. */
@@ -75,6 +79,31 @@ public final class BuildProgram {
         words.add(mainClass);
         with("EXCHANGE_JAVA_OPTS", String.join(" ", words));
         return launch(List.of(contender.build().launcher().toString(), component));
+    }
+
+    /**
+     * Does as {@link #startAs} for a program that starts a PostgreSQL, and checks after its first turn which one it is.
+     *
+     * @param folder receives the server's data.
+     */
+    public Turns startWithPostgres(final String component, final List<String> options, final Path folder)
+            throws IOException {
+        final Settings settings = new Settings(environment);
+        final Optional<InstalledPostgres> installed = InstalledPostgres.of(settings);
+        final List<String> allOptions = new ArrayList<>(options);
+        if (installed.isPresent()) {
+            final Path programs = contender.cleanup().programFolder();
+            allOptions.add(installed.get().javaOption(contender.build().classPath(), programs));
+        }
+        final RunningProgram program = with("FOLDER", folder).startAs(component, allOptions);
+        final AtomicBoolean isFirstTurn = new AtomicBoolean(true);
+        return () -> {
+            final boolean hasNext = program.takeNext();
+            if (isFirstTurn.getAndSet(false)) {
+                RunningPostgres.confirmBelow(folder, settings);
+            }
+            return hasNext;
+        };
     }
 
     /** Starts the program with the given JVM options alone, which are separated by spaces. */

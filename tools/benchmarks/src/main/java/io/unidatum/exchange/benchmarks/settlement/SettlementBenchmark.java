@@ -75,9 +75,8 @@ public final class SettlementBenchmark {
         final Path log = folder.resolve("node.log");
         return new BuildProgram(contender, MeasuredSettlementProgram.class, settings)
                 .with("PART", part)
-                .with("FOLDER", folder)
                 .with("NODE_URL", NodeProgram.start(part.nodeRate(settings), settings, log, contender.cleanup()))
                 .with("NODE_LOG", log)
-                .startAs("ledger", OPTIONS);
+                .startWithPostgres("ledger", OPTIONS, folder);
     }
 }
