@@ -1,6 +1,8 @@
 package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -21,13 +23,15 @@ import java.util.stream.Collectors;
 final class TradeSums {
     private static final int STATEMENTS_PER_STEP = 4;
 
-    /** With sorting disabled, the array and the ORDER BY leave the index on (account, trade_id) as the only plan. */
-    private static final String OF_ROLE = """
-            FROM trades WHERE %1$s_account = ANY (ARRAY[k.account]) AND trade_id > k.after AND trade_id <= k.until
-            ORDER BY %1$s_account, trade_id""";
+    /**
+     * Selects the trades of a row of {@link #RANGES}. All partitions are searched, so that a trade in a wrong one is
+     * noticed. The upper bound must not overflow for a range without an end.
+     */
+    private static final AccountTrades OF_RANGE =
+            AccountTrades.of("k.account").between("k.after + 1", "least(k.until, " + (Long.MAX_VALUE - 1) + ") + 1");
 
-    private static final String AS_MAKER = OF_ROLE.formatted("maker");
-    private static final String AS_TAKER = OF_ROLE.formatted("taker");
+    private static final String SIDE_COLUMNS = "trade_id, sequence, instrument_id, quantity, notional, %s, $role_fee";
+
     private static final String AS_FEE_ACCOUNT = "FROM trades WHERE k.account = " + ReservedAccounts.FEES
             + " AND trade_id > k.after AND trade_id <= k.until ORDER BY trade_id";
     private static final String RANGES =
@@ -37,10 +41,14 @@ final class TradeSums {
     private static final String SLICES = """
             SELECT k.place, min(last) FILTER (WHERE count = share), max(last), sum(count)
             FROM (SELECT ?::bigint AS share) size, %s CROSS JOIN LATERAL (
-              SELECT count(*), max(trade_id) AS last FROM (SELECT trade_id %s LIMIT share) maker
-              UNION ALL SELECT count(*), max(trade_id) FROM (SELECT trade_id %s LIMIT share) taker
+              SELECT count(*), max(trade_id) AS last FROM %s maker
+              UNION ALL SELECT count(*), max(trade_id) FROM %s taker
               UNION ALL SELECT count(*), max(trade_id) FROM (SELECT trade_id %s LIMIT share) fees) roles
-            WHERE count > 0 GROUP BY k.place""".formatted(RANGES, AS_MAKER, AS_TAKER, AS_FEE_ACCOUNT);
+            WHERE count > 0 GROUP BY k.place""".formatted(
+                    RANGES,
+                    OF_RANGE.first(Role.MAKER, "trade_id", true, "share"),
+                    OF_RANGE.first(Role.TAKER, "trade_id", true, "share"),
+                    AS_FEE_ACCOUNT);
 
     /** Sums by market, and then by asset. The fee account counts as a third side, which only receives both fees. */
     private static final String SUMS = """
@@ -48,16 +56,20 @@ final class TradeSums {
               SELECT k.place, instrument_id, min(trade_id) AS first_trade, sum(sign * quantity) AS bought,
                 sum(sign * notional) + sum(fee) AS paid
               FROM %s CROSS JOIN LATERAL (
-                (SELECT trade_id, sequence, instrument_id, quantity, notional, 2 * taker_side - 3, maker_fee %s)
+                %s
                 UNION ALL
-                (SELECT trade_id, sequence, instrument_id, quantity, notional, 3 - 2 * taker_side, taker_fee %s)
+                %s
                 UNION ALL
                 (SELECT trade_id, sequence, instrument_id, quantity, notional, 0, -maker_fee - taker_fee %s) OFFSET 0
               ) sides (trade_id, sequence, instrument_id, quantity, notional, sign, fee)
               WHERE sequence > (?::bigint[])[k.place] GROUP BY k.place, instrument_id) markets
             JOIN instruments i USING (instrument_id),
               LATERAL (VALUES (i.base_asset, bought), (i.quote_asset, -paid)) AS leg (asset_id, amount)
-            GROUP BY place, leg.asset_id""".formatted(RANGES, AS_MAKER, AS_TAKER, AS_FEE_ACCOUNT);
+            GROUP BY place, leg.asset_id""".formatted(
+                    RANGES,
+                    OF_RANGE.all(Role.MAKER, SIDE_COLUMNS.formatted("2 * taker_side - 3")),
+                    OF_RANGE.all(Role.TAKER, SIDE_COLUMNS.formatted("3 - 2 * taker_side")),
+                    AS_FEE_ACCOUNT);
 
     /** Finds each key's next trade in a market of its asset. NULLS FIRST selects the indexes by account and market. */
     private static final String NEXT_OF_ASSET = """
@@ -221,9 +233,12 @@ final class TradeSums {
         return totals;
     }
 
+    /** JIT is off because disabled plan types inflate the estimated cost, which would trigger compilation. */
     private void inIndexOrder(final String query, final Sql.RowConsumer handler, final Object... values)
             throws SQLException {
-        Sql.execute(connection, "SET LOCAL enable_sort = off; SET LOCAL enable_incremental_sort = off");
+        Sql.execute(
+                connection,
+                "SET LOCAL enable_sort = off; SET LOCAL enable_incremental_sort = off; SET LOCAL jit = off");
         Sql.each(connection, query, handler, values);
         Sql.execute(connection, "SET LOCAL enable_sort = on; SET LOCAL enable_incremental_sort = on");
     }

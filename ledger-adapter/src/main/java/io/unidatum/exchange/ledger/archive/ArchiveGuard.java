@@ -1,8 +1,14 @@
 package io.unidatum.exchange.ledger.archive;
 
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
+import io.unidatum.exchange.runtime.postgres.PartitionRange;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Refuses to archive a period whose rows another part of the exchange still needs. Stateless. */
 final class ArchiveGuard {
@@ -29,10 +35,7 @@ final class ArchiveGuard {
     private static final String LAGGING_WEBHOOK = """
             SELECT webhook_id FROM webhooks.endpoint e
             WHERE status = 'active' AND 'fill' = ANY (events) AND position < greatest(
-              (SELECT 2 * sequence FROM trades WHERE maker_account = ANY (ARRAY[e.account_id]) AND trade_id <= ?
-                ORDER BY maker_account DESC, trade_id DESC LIMIT 1),
-              (SELECT 2 * sequence + 1 FROM trades WHERE taker_account = ANY (ARRAY[e.account_id]) AND trade_id <= ?
-                ORDER BY taker_account DESC, trade_id DESC LIMIT 1))
+              (SELECT 2 * sequence FROM %s made), (SELECT 2 * sequence + 1 FROM %s taken))
             LIMIT 1""";
 
     private static final String IS_OUT_OF_ORDER = """
@@ -50,7 +53,7 @@ final class ArchiveGuard {
             throw refusal(period, "some of its trades are not settled on DeCoin");
         }
         if (Sql.is(connection, "SELECT to_regclass('webhooks.endpoint') IS NOT NULL")) {
-            final long webhook = Sql.number(connection, LAGGING_WEBHOOK, lastTrade, lastTrade);
+            final long webhook = laggingWebhook(connection, period);
             if (webhook != 0) {
                 throw refusal(period, "webhook " + webhook + " is still being sent its fills");
             }
@@ -58,6 +61,17 @@ final class ArchiveGuard {
         if (Sql.is(connection, IS_OUT_OF_ORDER, period.lastSequence(), period.to(), period.to())) {
             throw refusal(period, "some of its events have entries in a later partition");
         }
+    }
+
+    /** Returns the id of a webhook that has yet to be sent a fill from before the period's end, or 0. */
+    private static long laggingWebhook(final Connection connection, final ArchivePeriod period) throws SQLException {
+        final AccountTrades trades = AccountTrades.of("e.account_id")
+                .between(0, period.lastTradeId() + 1)
+                .in(new PartitionRange(0, ChronoUnit.NANOS.between(Instant.EPOCH, period.to())));
+        final String sql = LAGGING_WEBHOOK.formatted(
+                trades.first(Role.MAKER, "trade_id, sequence", false, "1"),
+                trades.first(Role.TAKER, "trade_id, sequence", false, "1"));
+        return PagingPlannerSettings.read(connection, () -> Sql.number(connection, sql));
     }
 
     private static ArchiveException refusal(final ArchivePeriod period, final String reason) {

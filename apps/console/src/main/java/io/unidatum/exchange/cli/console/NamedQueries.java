@@ -3,6 +3,8 @@ package io.unidatum.exchange.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.gateway.ops.status.StatusRecords;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
@@ -28,6 +30,9 @@ final class NamedQueries {
     /** A column that names a customer, in lists that every operator may read. */
     private static final String PERSONAL_COLUMN = "beneficiary";
 
+    /** The rows of a page in {@code records.sql}, including the one that announces a further page. */
+    private static final String PAGE_ROWS = "51";
+
     private static final int TIMEOUT_MS = 5_000;
 
     private final Map<String, Statement> statements = new HashMap<>();
@@ -41,10 +46,16 @@ final class NamedQueries {
                 .forEach(found -> statements.put(
                         found.group(1),
                         new Statement(
-                                found.group(5),
+                                withFills(found.group(5)),
                                 found.group(2) != null,
                                 found.group(3) != null,
                                 found.group(4) != null)));
+    }
+
+    private static String withFills(final String sql) {
+        final AccountTrades trades = AccountTrades.of(":account").between("0", ":before");
+        return sql.replace("$made", trades.first(Role.MAKER, "trade_id", false, PAGE_ROWS))
+                .replace("$taken", trades.first(Role.TAKER, "trade_id", false, PAGE_ROWS));
     }
 
     private record Statement(String sql, boolean isPersonal, boolean needsPeople, boolean isPaged) {}

@@ -1,7 +1,10 @@
 package io.unidatum.exchange.gateway.core.account;
 
 import io.unidatum.exchange.gateway.core.history.BoundQuery;
+import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -60,13 +63,9 @@ record OrderSteps(List<OrderStep> steps, long until) {
                   0::bigint AS price, 0::bigint AS quantity, 0::bigint AS notional, 0::bigint AS fee, false AS flag
                 FROM orders WHERE order_id = ANY (ARRAY($accepted)))
               UNION ALL
-              (SELECT 2, sequence, maker_order_id, traded_at, trade_id, price, quantity, notional, maker_fee, kind = 2
-                FROM trades WHERE maker_account = ANY (ARRAY[a.account_id]) AND trade_id >= ?
-                ORDER BY maker_account, trade_id LIMIT ?)
+              $made
               UNION ALL
-              (SELECT 3, sequence, taker_order_id, traded_at, trade_id, price, quantity, notional, taker_fee, kind = 2
-                FROM trades WHERE taker_account = ANY (ARRAY[a.account_id]) AND trade_id >= ?
-                ORDER BY taker_account, trade_id LIMIT ?)
+              $taken
               UNION ALL
               (SELECT 4, sequence, order_id, amended_at, 0, new_price, new_quantity, coalesce(new_stop_price, 0), 0,
                   priority_kept
@@ -85,13 +84,15 @@ record OrderSteps(List<OrderStep> steps, long until) {
             .replace("$changed", STATUS_CHANGES)
             .replace("$spread", Integer.toString(OrderRows.GROUP_SPREAD));
 
+    private static final String FILL_COLUMNS =
+            "%s, sequence, $role_order_id, traded_at, trade_id, price, quantity, notional, $role_fee, kind = 2";
+
     private static final int ACCEPTED = 1;
     private static final int MAKER = 2;
     private static final int TAKER = 3;
     private static final int AMENDED = 4;
     private static final int REDUCED = 5;
     private static final int STATUS_CHANGED = 6;
-    private static final int KINDS = 6;
 
     static OrderSteps read(
             final Connection connection,
@@ -102,13 +103,16 @@ record OrderSteps(List<OrderStep> steps, long until) {
             throws SQLException {
         final List<OrderStep> found = new ArrayList<>();
         long complete = until;
-        final BoundQuery query =
-                new BoundQuery(connection, STEPS).with(connection.createArrayOf("bigint", accounts.toArray()));
-        for (int kind = 1; kind <= KINDS; kind++) {
-            final long first = kind == ACCEPTED
-                    ? from.firstOrder()
-                    : kind == MAKER || kind == TAKER ? from.firstTrade() : from.after();
-            query.with(first, limit);
+        final AccountTrades trades = AccountTrades.of("a.account_id")
+                .between(from.firstTrade(), Long.MAX_VALUE)
+                .in(FillRows.partitionsFrom(connection, from.firstTrade()));
+        final String page = Integer.toString(limit);
+        final String sql = STEPS.replace("$made", trades.first(Role.MAKER, FILL_COLUMNS.formatted(MAKER), true, page))
+                .replace("$taken", trades.first(Role.TAKER, FILL_COLUMNS.formatted(TAKER), true, page));
+        final BoundQuery query = new BoundQuery(connection, sql)
+                .with(connection.createArrayOf("bigint", accounts.toArray()), from.firstOrder(), limit);
+        for (int kind = AMENDED; kind <= STATUS_CHANGED; kind++) {
+            query.with(from.after(), limit);
         }
         final Map<String, LongSummaryStatistics> sequences = new HashMap<>();
         query.each(rows -> {

@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,51 +22,35 @@ import java.util.Set;
  * @param count the number of trades wanted.
  */
 record BookedTrades(Connection connection, List<Long> accounts, String asset, int count) {
-    /** How many pages of an account's trades are searched for an asset before its markets are read one by one. */
-    private static final int SEARCHED_PAGES = 4;
-
     private static final int WINDOW_GROWTH = 4;
 
     private static final String MARKETS = """
             SELECT instrument_id FROM instruments, assets
             WHERE name = coalesce(?, name) AND asset_id IN ($assets)""";
 
-    /** Written to force the account's index; see {@link TradeRows}. */
-    private static final String OF_ACCOUNTS = """
-            SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (
-              SELECT trade_id, instrument_id, traded_at FROM booked_trades
-              WHERE $role_account = ANY (ARRAY[owner.id]) AND trade_id >= ? AND trade_id < ?$time
-              ORDER BY $role_account$way, trade_id$way LIMIT ?) t
-            """;
-
-    private static final String OF_MARKETS = """
-            SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN unnest(?) AS market (id) CROSS JOIN LATERAL (
-              SELECT trade_id, instrument_id, traded_at FROM booked_trades
-              WHERE $role_account = owner.id AND instrument_id = market.id AND trade_id >= ? AND trade_id < ?$time
-              ORDER BY trade_id$nullsFirst LIMIT ?) t
-            """;
+    private static final String COLUMNS = "trade_id, traded_at";
 
     private static final String OF_ANY_ACCOUNT = """
             SELECT t.* FROM unnest(?) AS market (id) CROSS JOIN LATERAL (
-              SELECT trade_id, instrument_id, traded_at FROM booked_trades
+              SELECT trade_id, traded_at FROM booked_trades
               WHERE instrument_id = ANY (ARRAY[market.id]) AND $fees
                 AND trade_id >= ? AND trade_id < ?$time
               ORDER BY instrument_id$way, trade_id$way LIMIT ?) t
             ORDER BY trade_id$way LIMIT ?""";
 
-    record Trade(long id, long market, long timeNs) {
+    record Trade(long id, long timeNs) {
         private static Trade of(final ResultSet row) throws SQLException {
-            return new Trade(
-                    row.getLong("trade_id"), row.getLong("instrument_id"), OrderRows.epochNs(row, "traded_at"));
+            return new Trade(row.getLong("trade_id"), OrderRows.epochNs(row, "traded_at"));
         }
     }
 
-    /** Returns the first trades in the span's direction. Its ids are trade ids, and end with the last trade. */
-    List<Trade> read(final Span span) throws SQLException {
+    /** Returns the first trades of a window. Its ids are trade ids, and end with the last trade. */
+    List<Trade> read(final Window window) throws SQLException {
+        final Span span = window.span();
         if (span.fromId() >= span.beforeId()) {
             return List.of();
         }
-        final List<Trade> trades = new ArrayList<>(asParty(span));
+        final List<Trade> trades = new ArrayList<>(asParty(window));
         if (accounts.contains(ReservedAccounts.FEES)) {
             trades.addAll(withFees(span));
         }
@@ -76,43 +62,17 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
                 .toList();
     }
 
-    /**
-     * Reads the trades in which an account is the maker or taker. A quote asset may have hundreds of markets, but then
-     * most of an account's trades are in it, so they are tried first.
-     */
-    private List<Trade> asParty(final Span span) throws SQLException {
-        if (asset == null) {
-            return bothSides(OF_ACCOUNTS, span, count, array(accounts));
+    /** Reads the first trades in which an account is the maker, and the first in which one is the taker. */
+    private List<Trade> asParty(final Window window) throws SQLException {
+        final AccountTrades trades = window.tradesOf(accounts).from("booked_trades");
+        if (asset != null) {
+            trades.inMarkets(marketsOf(connection, asset));
         }
-        final List<Trade> first = bothSides(OF_ACCOUNTS, span, SEARCHED_PAGES * count, array(accounts));
-        if (first.isEmpty()) {
-            return first;
-        }
-        final Set<Long> markets = markets("base_asset, quote_asset");
-        final List<Trade> wanted =
-                first.stream().filter(trade -> markets.contains(trade.market())).toList();
-        if (first.size() < SEARCHED_PAGES * count || wanted.size() >= count) {
-            return wanted;
-        }
-        return bothSides(OF_MARKETS, span, count, array(accounts), array(markets));
-    }
-
-    /** Merges the maker's and the taker's form of a query, whose first parameters are given. */
-    private List<Trade> bothSides(final String side, final Span span, final int limit, final Object... first)
-            throws SQLException {
-        // UNION returns a trade once if both of its sides are among the accounts.
-        final String sql = side.replace("$role", "maker") + "UNION " + side.replace("$role", "taker")
-                + "ORDER BY trade_id$way LIMIT ?";
-        return MergedRanges.read(span, limit, Trade::id, (part, rowsPerRange) -> {
-            final BoundQuery query = query(sql, part);
-            for (int role = 0; role < 2; role++) {
-                query.with(first)
-                        .with(part.fromId(), part.beforeId())
-                        .withTimes(part)
-                        .with(rowsPerRange);
-            }
-            return query.with(limit).list(Trade::of);
-        });
+        final boolean oldestFirst = window.span().oldestFirst();
+        final String limit = Integer.toString(count);
+        final String sql = trades.first(Role.MAKER, COLUMNS, oldestFirst, limit) + " UNION ALL "
+                + trades.first(Role.TAKER, COLUMNS, oldestFirst, limit);
+        return new BoundQuery(connection, sql).list(Trade::of);
     }
 
     /**
@@ -120,7 +80,7 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
      * without fees would be searched to its end. The search is therefore confined to a growing window of ids.
      */
     private List<Trade> withFees(final Span whole) throws SQLException {
-        final Array markets = array(markets("quote_asset"));
+        final Array markets = array(markets(connection, asset, "quote_asset"));
         final List<Trade> nearest = inMarkets(markets, "true", whole, 1);
         if (nearest.isEmpty()) {
             return nearest;
@@ -151,12 +111,17 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
         return new BoundQuery(
                 connection,
                 sql.replace("$time", TimeBounds.condition("traded_at", span))
-                        .replace("$nullsFirst", LedgerSchema.nullsFirst(span))
                         .replace("$way", span.oldestFirst() ? "" : " DESC"));
     }
 
+    /** Returns the markets in which an asset is the base or the quote. */
+    static Set<Long> marketsOf(final Connection connection, final String asset) throws SQLException {
+        return markets(connection, asset, "base_asset, quote_asset");
+    }
+
     /** Returns the markets that have the asset in one of the given columns. */
-    private Set<Long> markets(final String columns) throws SQLException {
+    private static Set<Long> markets(final Connection connection, final String asset, final String columns)
+            throws SQLException {
         return Set.copyOf(new BoundQuery(connection, MARKETS.replace("$assets", columns))
                 .with(asset)
                 .list(row -> row.getLong(1)));

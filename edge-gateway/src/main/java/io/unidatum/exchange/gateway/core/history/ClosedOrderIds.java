@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * only each group's head, which has the lowest id. An order outside a group is a head without members. A page of heads
  * therefore covers at least a page of orders, and the members in that range of ids complete it.
  */
-record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
+record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Window window) {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
     /** Uses an index skip scan to find, for each status, the markets in which the account has orders. */
@@ -29,7 +29,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
               SELECT r.status, next.instrument_id FROM ranges r CROSS JOIN LATERAL (
                 SELECT instrument_id FROM order_heads
                 WHERE account_id = ? AND is_head AND status = r.status AND status > 2
-                  AND instrument_id > r.instrument_id
+                  AND instrument_id > r.instrument_id$partitions
                 ORDER BY instrument_id LIMIT 1) next)
             """;
 
@@ -42,9 +42,13 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
               ORDER BY order_id$order LIMIT ?) o
             ORDER BY order_id$order LIMIT ?""";
 
+    /**
+     * Only {@code order_rows} has groups. Through the view {@code order_heads}, PostgreSQL would lock and plan every
+     * partition of the earlier orders, because it does not prune a table whose condition is constantly false.
+     */
     private static final String GROUPS_OF_RANGES = """
             SELECT g.* FROM ranges r CROSS JOIN LATERAL (
-              SELECT order_id, last_sequence, member_ids, member_ends FROM order_heads
+              SELECT order_id, last_sequence, member_ids, member_ends FROM order_rows
               WHERE account_id = ? AND is_head AND status = r.status AND status > 2 AND instrument_id = r.instrument_id
                 AND member_ids IS NOT NULL AND order_id >= ? AND order_id < ?$time
               ORDER BY order_id NULLS FIRST) g
@@ -52,7 +56,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
             """;
 
     private static final String GROUPS_OF_ACCOUNT = """
-            (SELECT order_id, last_sequence, member_ids, member_ends FROM order_heads
+            (SELECT order_id, last_sequence, member_ids, member_ends FROM order_rows
               WHERE account_id = ANY (?) AND member_ids IS NOT NULL AND order_id >= ? AND order_id < ?$time
                 AND status = ANY (?) AND ? IN (0, instrument_id)
               ORDER BY account_id, order_id)""";
@@ -63,9 +67,9 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
             WHERE m.order_id > g.order_id AND m.order_id >= ? AND m.order_id < ? AND m.last_sequence <= ?
             ORDER BY m.order_id$way LIMIT ?""";
 
-    /** Returns the ids in the span's direction, with one extra id if there is a further page. */
+    /** Returns the window's ids in the span's direction, with one extra id if there is a further page. */
     List<Long> read() throws SQLException {
-        final Span span = TimedTable.ORDERS.bounded(connection, filter.span());
+        final Span span = window.span();
         if (filter.clientOrderId() != null) {
             return byAccount(span);
         }
@@ -144,8 +148,10 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf) {
     /** Starts a query that can refer to {@code ranges}, the pairs of status and market that pass the filter. */
     private BoundQuery overRanges(final String sql) throws SQLException {
         final boolean hasMarket = filter.instrumentId() != 0;
-        return new BoundQuery(connection, (hasMarket ? ONE_MARKET : ALL_MARKETS) + sql)
-                .with(statuses(), hasMarket ? market() : filter.account());
+        final String ranges = hasMarket
+                ? ONE_MARKET
+                : ALL_MARKETS.replace("$partitions", window.partitions().condition("created_at"));
+        return new BoundQuery(connection, ranges + sql).with(statuses(), hasMarket ? market() : filter.account());
     }
 
     private long market() {

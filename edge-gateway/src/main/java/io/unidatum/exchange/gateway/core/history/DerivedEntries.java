@@ -15,9 +15,11 @@ import java.util.LongSummaryStatistics;
  * @param firstTrade the first trade whose entries are derived, or 0 while all entries are stored.
  */
 record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
-    private static final String EXTENT = """
-            SELECT sequence, first_trade_id, (SELECT max(trade_id) FROM trades)
-            FROM journal_position, ledger_layout WHERE consumer = 'ledger'""";
+    private static final String POSITION =
+            "SELECT sequence, first_trade_id FROM journal_position, ledger_layout WHERE consumer = 'ledger'";
+
+    private static final String LAST_TRADE =
+            "SELECT trade_id FROM trades WHERE sequence <= ?$partitions ORDER BY trade_id DESC LIMIT 1";
 
     /**
      * The times only select the partitions. The limit keeps the planner from scanning all markets for each trade. The
@@ -34,14 +36,20 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
               AND coalesce(known.names ->> e.asset_id::text = ?, true)""";
 
     static DerivedEntries now(final Connection connection) throws SQLException {
-        return new BoundQuery(connection, EXTENT)
-                .first(
-                        row -> new DerivedEntries(row.getLong(1), row.getLong(2), row.getLong(3)),
-                        new DerivedEntries(0, 0, 0));
+        final DerivedEntries position = new BoundQuery(connection, POSITION)
+                .first(row -> new DerivedEntries(row.getLong(1), row.getLong(2), 0), new DerivedEntries(0, 0, 0));
+        final List<Long> last =
+                Window.readPage(TimedTable.TRADES.windows(connection, Span.newest(1)), 1, window -> new BoundQuery(
+                                connection,
+                                LAST_TRADE.replace(
+                                        "$partitions", window.partitions().condition("traded_at")))
+                        .with(position.sequence)
+                        .list(row -> row.getLong(1)));
+        return new DerivedEntries(position.sequence, position.firstTrade, last.isEmpty() ? 0 : last.get(0));
     }
 
     /**
-     * Reads the accounts' first entries in a span of sequences.
+     * Reads the accounts' first entries in a window of {@linkplain #tradesIn trades}.
      *
      * @param asset the name of the entries' asset, or null for all.
      * @return at least {@code count} entries if there are that many, unsorted.
@@ -50,14 +58,13 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
             final Connection connection,
             final List<Long> accounts,
             final String asset,
-            final Span span,
+            final Window window,
             final int count)
             throws SQLException {
         if (firstTrade == 0) {
             return List.of();
         }
-        final List<BookedTrades.Trade> trades =
-                new BookedTrades(connection, accounts, asset, count).read(tradesIn(connection, span));
+        final List<BookedTrades.Trade> trades = new BookedTrades(connection, accounts, asset, count).read(window);
         if (trades.isEmpty()) {
             return List.of();
         }

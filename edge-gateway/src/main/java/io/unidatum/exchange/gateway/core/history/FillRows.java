@@ -3,6 +3,9 @@ package io.unidatum.exchange.gateway.core.history;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
+import io.unidatum.exchange.runtime.postgres.PartitionRange;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import java.sql.Array;
@@ -17,6 +20,9 @@ public final class FillRows {
     public static final String COLUMNS = "trade_id, maker_order_id, taker_order_id, maker_account, taker_account,"
             + " instrument_id, taker_side, kind, price, quantity, notional, maker_fee, taker_fee, traded_at, sequence";
 
+    /** {@link #COLUMNS}, and whether the account is the maker, for a query that replaces {@code $role}. */
+    public static final String COLUMNS_WITH_ROLE = COLUMNS + ", '$role' = 'maker' AS maker";
+
     /** Extra rows to read: one for the other side of a self-trade, and one to detect a further page. */
     private static final int SPARE = 2;
 
@@ -29,15 +35,44 @@ public final class FillRows {
 
     private static List<Fill> read(final Connection connection, final List<Long> accounts, final FillFilter filter)
             throws SQLException {
-        final Span span = TimedTable.TRADES.bounded(connection, filter.span());
-        final boolean byMarket = filter.instrumentId() != 0 && LedgerSchema.hasMarketIndexes(connection);
-        final String sql = "SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (("
-                + side(filter, "maker", byMarket) + ") UNION ALL (" + side(filter, "taker", byMarket)
-                + ")) t ORDER BY trade_id" + (span.oldestFirst() ? "" : " DESC") + ", maker LIMIT ?";
-        final Array owners = connection.createArrayOf(
-                "bigint", owners(connection, accounts, filter).toArray());
-        final int count = span.limit() + SPARE;
+        final List<Long> owners = owners(connection, accounts, filter);
+        // An order's fills seldom fill a page, so all windows would be read anyway.
+        final List<Window> windows = filter.orderId() == 0
+                ? TimedTable.TRADES.windows(connection, filter.span())
+                : List.of(TimedTable.TRADES.whole(connection, filter.span()));
+        final int count = filter.span().limit() + SPARE;
+        return Window.readPage(
+                windows,
+                count,
+                window -> filter.orderId() == 0 && filter.instrumentId() == 0
+                        ? inAllMarkets(connection, owners, window, count)
+                        : filtered(connection, owners, filter, window.span(), count));
+    }
+
+    private static List<Fill> inAllMarkets(
+            final Connection connection, final List<Long> accounts, final Window window, final int count)
+            throws SQLException {
+        final AccountTrades trades = window.tradesOf(accounts);
+        final boolean oldestFirst = window.span().oldestFirst();
+        final String limit = Integer.toString(count);
+        final String sql = trades.first(Role.MAKER, COLUMNS_WITH_ROLE, oldestFirst, limit) + " UNION ALL "
+                + trades.first(Role.TAKER, COLUMNS_WITH_ROLE, oldestFirst, limit) + pageOrder(window.span());
+        return new BoundQuery(connection, sql).with(count).list(FillRows::fillOfRole);
+    }
+
+    /** Reads the fills of one order or one market. */
+    private static List<Fill> filtered(
+            final Connection connection,
+            final List<Long> accounts,
+            final FillFilter filter,
+            final Span span,
+            final int count)
+            throws SQLException {
+        final Array owners = connection.createArrayOf("bigint", accounts.toArray());
         return MergedRanges.read(span, count, Fill::tradeId, (part, rowsPerRange) -> {
+            final String sql = "SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (("
+                    + side(filter, part, "maker") + ") UNION ALL (" + side(filter, part, "taker") + ")) t"
+                    + pageOrder(part);
             final BoundQuery query = new BoundQuery(connection, sql).with(owners);
             for (int side = 0; side < 2; side++) {
                 query.with(part.fromId(), part.beforeId())
@@ -46,8 +81,16 @@ public final class FillRows {
                         .withIf(filter.orderId() != 0, TradeRows.only(connection, filter.orderId()))
                         .with(rowsPerRange);
             }
-            return query.with(count).list(rows -> Fill.of(fill(rows, rows.getBoolean("maker"))));
+            return query.with(count).list(FillRows::fillOfRole);
         });
+    }
+
+    private static String pageOrder(final Span span) {
+        return " ORDER BY trade_id" + (span.oldestFirst() ? "" : " DESC") + ", maker LIMIT ?";
+    }
+
+    private static Fill fillOfRole(final ResultSet row) throws SQLException {
+        return Fill.of(fill(row, row.getBoolean("maker")));
     }
 
     /**
@@ -64,6 +107,13 @@ public final class FillRows {
                 .with(filter.orderId(), Integer.toUnsignedLong(filter.instrumentId()))
                 .first(row -> row.getLong(1), 0L);
         return accounts.contains(owner) ? List.of(owner) : List.of();
+    }
+
+    /** Finds the partitions that hold the trades from an id on. */
+    public static PartitionRange partitionsFrom(final Connection connection, final long tradeId) throws SQLException {
+        return TimedTable.TRADES
+                .partitions(connection, Span.newest(0).startingAt(tradeId))
+                .whole();
     }
 
     /** Reads the maker or taker side of a trade from a row with {@link #COLUMNS}. */
@@ -86,20 +136,14 @@ public final class FillRows {
     }
 
     /** Builds the query for one side, in a form that forces use of the filter's index; see {@link TradeRows}. */
-    private static String side(final FillFilter filter, final String role, final boolean byMarket) {
-        final String range;
-        if (filter.orderId() != 0) {
-            range = "$role_account = owner.id AND $role_order_id = ANY (?) ORDER BY $role_order_id$way, trade_id$way";
-        } else if (byMarket) {
-            range = "$role_account = owner.id ORDER BY trade_id" + LedgerSchema.nullsFirst(filter.span());
-        } else {
-            range = "$role_account = ANY (ARRAY[owner.id]) ORDER BY $role_account$way, trade_id$way";
-        }
-        final String sql = "SELECT " + COLUMNS + ", '$role' = 'maker' AS maker FROM trades"
-                + " WHERE trade_id >= ? AND trade_id < ?"
-                + TimeBounds.condition("traded_at", filter.span())
+    private static String side(final FillFilter filter, final Span span, final String role) {
+        final String range = filter.orderId() != 0
+                ? "$role_account = owner.id AND $role_order_id = ANY (?) ORDER BY $role_order_id$way, trade_id$way"
+                : "$role_account = owner.id ORDER BY trade_id" + LedgerSchema.nullsFirst(span);
+        final String sql = "SELECT " + COLUMNS_WITH_ROLE + " FROM trades WHERE trade_id >= ? AND trade_id < ?"
+                + TimeBounds.condition("traded_at", span)
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
                 + " AND " + range + " LIMIT ?";
-        return sql.replace("$role", role).replace("$way", filter.span().oldestFirst() ? "" : " DESC");
+        return sql.replace("$role", role).replace("$way", span.oldestFirst() ? "" : " DESC");
     }
 }

@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -38,9 +40,6 @@ public final class LedgerRows {
             """;
 
     private static final String CAUSES = """
-            WITH markets AS (
-              SELECT instrument_id FROM instruments
-              WHERE (SELECT asset_id FROM assets WHERE name = ?) IN (base_asset, quote_asset))
             SELECT t.sequence, 'trade_id' AS id_field, t.trade_id::text AS id,
               (SELECT symbol FROM instruments WHERE instrument_id = t.instrument_id), NULL AS reference,
               NULL AS label
@@ -67,22 +66,7 @@ public final class LedgerRows {
                 ELSE 'Payment from the exchange' END
             FROM movements WHERE sequence = e.sequence""";
 
-    private static final String ALL_TRADES = """
-            SELECT sequence, trade_id, instrument_id FROM trades
-            WHERE $role_account = ANY (?) AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
-            """;
-
-    /**
-     * Selects trades only in the markets of one asset. A page for a rarely traded asset may span years, so reading the
-     * account's other trades would be slow.
-     */
-    private static final String TRADES_OF_ASSET = """
-            SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN markets m CROSS JOIN LATERAL (
-              SELECT sequence, trade_id, instrument_id FROM trades
-              WHERE $role_account = owner.id AND instrument_id = m.instrument_id
-                AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
-              ORDER BY trade_id NULLS FIRST) t
-            """;
+    private static final String TRADE_COLUMNS = "sequence, trade_id, instrument_id";
 
     private LedgerRows() {}
 
@@ -101,20 +85,29 @@ public final class LedgerRows {
         final Span span = requested.before(Math.min(requested.beforeId(), derived.sequence() + 1));
         final int count = span.limit() + MAX_OF_ONE_EVENT;
         final Array owners = connection.createArrayOf("bigint", accounts.toArray());
-        final List<LedgerEntry> stored = MergedRanges.read(
-                TimedTable.LEDGER_ENTRIES.bounded(connection, span),
-                count,
-                LedgerEntry::sequence,
-                (part, rowsPerRange) -> stored(connection, owners, asset, part, rowsPerRange));
-        final Span covered = stored.size() < count
-                ? span
-                : MergedRanges.endingAt(span, stored.get(count - 1).sequence());
+        final Span trades = derived.tradesIn(connection, span);
         final Comparator<LedgerEntry> bySequence = Comparator.comparingLong(LedgerEntry::sequence);
-        final List<LedgerEntry> page = Stream.concat(
-                        stored.stream(), derived.read(connection, accounts, asset, covered, count).stream())
-                .sorted((span.oldestFirst() ? bySequence : bySequence.reversed()).thenComparingInt(LedgerEntry::entry))
-                .limit(count)
-                .toList();
+        final Comparator<LedgerEntry> order =
+                (span.oldestFirst() ? bySequence : bySequence.reversed()).thenComparingInt(LedgerEntry::entry);
+        // The partitions are found for the requested span, because a bound at the ledger's position excludes none.
+        final List<Window> windows = TimedTable.LEDGER_ENTRIES.windows(connection, requested);
+        final List<LedgerEntry> page = Window.readPage(windows, count, window -> {
+            final List<LedgerEntry> stored = MergedRanges.read(
+                    window.span().before(Math.min(window.span().beforeId(), span.beforeId())),
+                    count,
+                    LedgerEntry::sequence,
+                    (part, rowsPerRange) -> stored(connection, owners, asset, part, rowsPerRange));
+            final Span covered = stored.size() < count
+                    ? trades
+                    : derived.tradesIn(
+                            connection,
+                            MergedRanges.endingAt(span, stored.get(count - 1).sequence()));
+            final List<LedgerEntry> ofTrades =
+                    derived.read(connection, accounts, asset, Window.of(covered, window.partitions()), count);
+            return Stream.concat(stored.stream(), ofTrades.stream())
+                    .sorted(order)
+                    .toList();
+        });
         return withCauses(connection, asset, page);
     }
 
@@ -177,23 +170,22 @@ public final class LedgerRows {
             final Connection connection, final String asset, final List<LedgerEntry> rows) throws SQLException {
         final LedgerEntry one = rows.get(0);
         final LedgerEntry other = rows.get(rows.size() - 1);
-        final Span trades = TimedTable.TRADES.bounded(
+        final Window window = TimedTable.TRADES.whole(
                 connection,
                 Span.newest(0)
                         .during(
                                 Math.min(one.timeNs(), other.timeNs()),
                                 Math.max(one.timeNs(), other.timeNs()) + TimeBounds.NS_PER_US));
         final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
-        final boolean byMarket = asset != null && LedgerSchema.hasMarketIndexes(connection);
-        final String side = byMarket ? TRADES_OF_ASSET : ALL_TRADES;
-        final String sides = side.replace("$role", "maker") + "UNION " + side.replace("$role", "taker");
-        final Array accounts = connection.createArrayOf(
-                "bigint", rows.stream().map(LedgerEntry::account).distinct().toArray());
-        final BoundQuery query =
-                new BoundQuery(connection, causesSql(connection).replace("$trades", sides)).with(asset);
-        for (int role = 0; role < 2; role++) {
-            query.with(accounts, trades.fromId(), trades.beforeId()).withTimes(trades);
+        final AccountTrades trades = window.tradesOf(
+                rows.stream().map(LedgerEntry::account).distinct().toList());
+        if (asset != null) {
+            // A page for a rarely traded asset may span years, so reading the account's other trades would be slow.
+            trades.inMarkets(BookedTrades.marketsOf(connection, asset));
         }
+        final String sides = trades.all(Role.MAKER, TRADE_COLUMNS) + " UNION " + trades.all(Role.TAKER, TRADE_COLUMNS);
+        final BoundQuery query =
+                new BoundQuery(connection, causesSql(connection).replace("$trades", sides));
         query.with(
                 connection.createArrayOf(
                         "bigint", rows.stream().map(LedgerEntry::account).toArray()),

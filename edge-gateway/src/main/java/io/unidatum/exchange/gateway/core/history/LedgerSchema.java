@@ -24,11 +24,6 @@ public final class LedgerSchema {
                 .first(row -> row.getBoolean(1), false);
     }
 
-    /** Whether trades are indexed by account and market. */
-    static boolean hasMarketIndexes(final Connection connection) throws SQLException {
-        return hasIndex(connection, "trades_maker_market") && hasIndex(connection, "trades_taker_market");
-    }
-
     /** Whether the background build of an index has finished. */
     static boolean hasIndex(final Connection connection, final String name) throws SQLException {
         return new BoundQuery(connection, "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(?)")

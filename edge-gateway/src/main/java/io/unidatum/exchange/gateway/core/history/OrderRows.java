@@ -44,8 +44,18 @@ public final class OrderRows {
      */
     public List<OrderRecord> closed(final Connection connection, final OrderFilter filter, final long asOf)
             throws SQLException {
-        final List<Long> ids = new ClosedOrderIds(connection, filter, asOf).read();
-        final List<OrderRecord> orders = byIds(connection, ids, account -> true);
+        final List<Span> periods = new ArrayList<>();
+        final List<Long> ids = Window.readPage(
+                TimedTable.ORDERS.windows(connection, filter.span()),
+                filter.span().limit() + 1,
+                window -> {
+                    final List<Long> found = new ClosedOrderIds(connection, filter, asOf, window).read();
+                    if (!found.isEmpty()) {
+                        periods.add(window.span());
+                    }
+                    return found;
+                });
+        final List<OrderRecord> orders = inPeriods(connection, ids, periods, account -> true);
         if (!filter.span().oldestFirst()) {
             Collections.reverse(orders);
         }
@@ -55,13 +65,22 @@ public final class OrderRows {
     /** Reads the stored orders that have one of the ids and an accepted account, with their fills, oldest first. */
     List<OrderRecord> byIds(final Connection connection, final Collection<Long> ids, final LongPredicate isOwner)
             throws SQLException {
+        final List<Span> periods = ids.isEmpty()
+                ? List.of()
+                : OrderPeriods.searchOrder(connection, Collections.min(ids), Collections.max(ids));
+        return inPeriods(connection, ids, periods, isOwner);
+    }
+
+    private List<OrderRecord> inPeriods(
+            final Connection connection,
+            final Collection<Long> ids,
+            final List<Span> periods,
+            final LongPredicate isOwner)
+            throws SQLException {
         final List<OrderRecord> orders = new ArrayList<>();
-        if (ids.isEmpty()) {
-            return orders;
-        }
         final Set<Long> missing = new HashSet<>(ids);
         final OrderFills fills = new OrderFills();
-        for (final Span period : OrderPeriods.searchOrder(connection, Collections.min(ids), Collections.max(ids))) {
+        for (final Span period : periods) {
             new BoundQuery(connection, ORDERS + TimeBounds.condition("created_at", period))
                     .with(connection.createArrayOf("bigint", missing.toArray()))
                     .withTimes(period)

@@ -22,6 +22,16 @@ final class TimeBounds {
                 + (span.beforeNs() < Long.MAX_VALUE ? " AND " + column + " < ?" : "");
     }
 
+    /** Works like {@link #condition}, but writes the times into the SQL. */
+    static String literalCondition(final String column, final Span span) {
+        return (span.fromNs() > 0
+                        ? " AND " + column + " >= '" + time(span.fromNs()).toInstant() + "'"
+                        : "")
+                + (span.beforeNs() < Long.MAX_VALUE
+                        ? " AND " + column + " < '" + time(span.beforeNs()).toInstant() + "'"
+                        : "");
+    }
+
     static OffsetDateTime time(final long epochNs) {
         final long micros = -Math.floorDiv(-epochNs, NS_PER_US);
         return Instant.ofEpochSecond(

@@ -40,7 +40,14 @@ final class TradeRows {
     /** Reads the trades in a span, with one extra row if there is a further page. */
     static List<FeedMessage.Trade> read(final Connection connection, final int instrumentId, final Span requested)
             throws SQLException {
-        final Span span = TimedTable.TRADES.bounded(connection, requested);
+        return Window.readPage(
+                TimedTable.TRADES.windows(connection, requested),
+                requested.limit() + 1,
+                window -> readWindow(connection, instrumentId, window.span()));
+    }
+
+    private static List<FeedMessage.Trade> readWindow(
+            final Connection connection, final int instrumentId, final Span span) throws SQLException {
         final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + TimeBounds.condition("traded_at", span)
                 + (span.oldestFirst() ? OLDEST_FIRST : NEWEST_FIRST);
         return new BoundQuery(connection, sql)

@@ -13,6 +13,8 @@ import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.history.TransferRow;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.Fill;
+import io.unidatum.exchange.runtime.postgres.AccountTrades;
+import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -29,14 +31,10 @@ final class UndeliveredEvents {
 
     private static final int PAGE = 100;
 
-    /** Written as in {@link FillRows}, so that the account's index is used. */
     private static final String FILLS = """
-            SELECT t.*, symbol, (SELECT client_order_id FROM orders WHERE order_id = t.$role_order_id)
-            FROM (
-              SELECT $columns, '$role' = 'maker' AS maker FROM trades
-              WHERE $role_account = ANY (?) AND trade_id >= ? AND 2 * sequence + ('$role' = 'taker')::int > ?
-              ORDER BY $role_account, trade_id LIMIT ?) t
-            JOIN instruments USING (instrument_id)""".replace("$columns", FillRows.COLUMNS);
+            SELECT t.*, symbol, (SELECT client_order_id FROM orders
+              WHERE order_id = CASE WHEN t.maker THEN t.maker_order_id ELSE t.taker_order_id END)
+            FROM %s t JOIN instruments USING (instrument_id)""";
 
     /** The texts are read through JSON, because an older ledger adapter has not added their columns. */
     private static final String DEPOSITS = """
@@ -108,16 +106,13 @@ final class UndeliveredEvents {
             if (firstTrade == 0) {
                 firstTrade = StoredChanges.firstIdAfter(connection, "trades", "trade_id", "sequence", after);
             }
-            for (final String role : List.of("maker", "taker")) {
-                final String sql = FILLS.replace("$role", role);
-                found.addAll(Sql.list(
-                        connection,
-                        sql,
-                        UndeliveredEvents::fill,
-                        new Long[] {account},
-                        firstTrade,
-                        webhook.position(),
-                        PAGE));
+            final AccountTrades trades = AccountTrades.of(List.of(account))
+                    .between(firstTrade, Long.MAX_VALUE)
+                    .in(FillRows.partitionsFrom(connection, firstTrade))
+                    .where(" AND 2 * sequence + ('$role' = 'taker')::int > " + webhook.position());
+            for (final Role role : Role.values()) {
+                final String page = trades.first(role, FillRows.COLUMNS_WITH_ROLE, true, Integer.toString(PAGE));
+                found.addAll(Sql.list(connection, FILLS.formatted(page), UndeliveredEvents::fill));
             }
             firstTrade = found.stream()
                     .filter(fill -> fill.sequence() <= written)

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.fixtures.postgres.CompactLedger;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
+import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
@@ -121,7 +123,11 @@ class HistoryLayoutsTest {
                     new OrderFilter(TAKER, 0, OrderFilter.CLOSED, null, span),
                     new OrderFilter(TAKER, 2, OrderFilter.CLOSED, null, span),
                     new OrderFilter(TAKER, 0, Set.of(OrderStatus.CANCELLED), null, span))) {
-                pages.put(filter + " as of " + asOf, new ClosedOrderIds(connection, filter, asOf).read());
+                final List<OrderRecord> page =
+                        new OrderRows(new InstrumentDirectory()).closed(connection, filter, asOf);
+                pages.put(
+                        filter + " as of " + asOf,
+                        page.stream().map(OrderRecord::orderId).toList());
             }
         }
     }
