@@ -16,7 +16,7 @@ final class LayoutChange {
      * bounded: a lock, the whole statement, and this process. The commit waits for neither disk nor standby. If it is
      * lost, so is every later batch, and the switch is made again.
      */
-    private static final String LIMITS = """
+    static final String LIMITS = """
             SET LOCAL lock_timeout = '200ms';
             SET LOCAL statement_timeout = '800ms';
             SET LOCAL idle_in_transaction_session_timeout = '1s';

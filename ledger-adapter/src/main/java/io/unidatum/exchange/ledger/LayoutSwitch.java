@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the writer switches the database to the compact layout: between two batches, once the journal has
- * reached encoding version 11. A batch can be written in either layout, so a switch that is not possible yet is retried
- * with capped exponential back-off while the ledger goes on. Writer thread only, except for {@link #health}.
+ * Decides when the writer changes the database's layout. It switches to the compact layout once the journal has reached
+ * encoding version 11, and drops the {@link AccountIndexes} at version 13. Each change is made between two batches. A
+ * batch can be written before or after a change, so a change that is not possible yet is retried with capped
+ * exponential back-off while the ledger goes on. Writer thread only, except for {@link #health}.
  */
 final class LayoutSwitch implements HealthSection {
     private static final Logger LOGGER = LoggerFactory.getLogger(LayoutSwitch.class);
@@ -25,7 +26,8 @@ final class LayoutSwitch implements HealthSection {
     private final LedgerStore store;
     private final NanoClock clock;
     private boolean isSwitched;
-    private boolean isEnabled;
+    private boolean hasAccountIndexes;
+    private long encodingVersion;
     private long pauseNs = FIRST_PAUSE_NS;
     private long notBeforeNs;
     private volatile Diagnosis diagnosis = Diagnosis.UP;
@@ -49,8 +51,9 @@ final class LayoutSwitch implements HealthSection {
     /** Reloads the state, because another adapter, a failover or a restore may have changed it. */
     void onActive() throws SQLException {
         isSwitched = store.isLayoutSwitched();
-        isEnabled = !isSwitched && store.encodingVersion() >= EncodingVersions.GROUPS;
-        if (!isEnabled) {
+        hasAccountIndexes = store.hasAccountIndexes();
+        encodingVersion = store.encodingVersion();
+        if (!isDue()) {
             diagnosis = Diagnosis.UP;
         }
     }
@@ -62,22 +65,34 @@ final class LayoutSwitch implements HealthSection {
 
     /** Call before writing a batch, so that a new exchange stores its first order in the compact layout. */
     void onBatch(final JournalBatch batch) {
-        isEnabled |= batch.encodingVersion >= EncodingVersions.GROUPS;
+        encodingVersion = Math.max(encodingVersion, batch.encodingVersion);
     }
 
     /**
-     * Attempts the switch if it is due.
+     * Attempts the changes that are due.
      *
-     * @throws SQLException if the connection failed; {@link #onActive} then finds out whether the switch was made.
+     * @throws SQLException if the connection failed; {@link #onActive} then finds out whether a change was made.
      */
     void poll() throws SQLException {
-        final long startNs = clock.nanoTime();
-        if (isSwitched || !isEnabled || startNs - notBeforeNs < 0) {
-            return;
+        while (isDue() && clock.nanoTime() - notBeforeNs >= 0) {
+            if (!attempt()) {
+                return;
+            }
         }
+    }
+
+    private boolean isDue() {
+        return isSwitched
+                ? hasAccountIndexes && encodingVersion >= EncodingVersions.CUTOFFS
+                : encodingVersion >= EncodingVersions.GROUPS;
+    }
+
+    /** Attempts the next change, and returns whether it was made. */
+    private boolean attempt() throws SQLException {
+        final long startNs = clock.nanoTime();
         final Optional<String> hindrance;
         try {
-            hindrance = store.switchLayout();
+            hindrance = isSwitched ? store.dropAccountIndexes() : store.switchLayout();
         } finally {
             // Also back off from an attempt that broke the connection, so that batches are written in between.
             notBeforeNs = clock.nanoTime() + pauseNs;
@@ -85,16 +100,26 @@ final class LayoutSwitch implements HealthSection {
         }
         if (hindrance.isPresent()) {
             onPostponed(hindrance.get());
-            return;
+            return false;
         }
-        isSwitched = true;
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs);
+        if (isSwitched) {
+            hasAccountIndexes = false;
+            LOGGER.info("event=account_indexes_dropped pause_ms={}", tookMs);
+        } else {
+            isSwitched = true;
+            LOGGER.info("event=layout_switched pause_ms={}", tookMs);
+        }
+        notBeforeNs = startNs;
         pauseNs = FIRST_PAUSE_NS;
         diagnosis = Diagnosis.UP;
-        LOGGER.info("event=layout_switched pause_ms={}", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNs));
+        return true;
     }
 
     private void onPostponed(final String hindrance) {
-        final String message = "the ledger is written in the original layout, and the switch waits: " + hindrance;
+        final String message = isSwitched
+                ? "two unused indexes of trades slow the ledger down, and their removal waits: " + hindrance
+                : "the ledger is written in the original layout, and the switch waits: " + hindrance;
         if (!message.equals(diagnosis.message())) {
             LOGGER.warn("event=layout_switch_waits message=\"{}\"", message);
         }

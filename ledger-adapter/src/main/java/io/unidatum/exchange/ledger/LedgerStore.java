@@ -67,8 +67,6 @@ final class LedgerStore implements AutoCloseable {
         ON CONFLICT (consumer) DO UPDATE SET committed_at = clock_timestamp()
         """;
     private static final String DEC = "SELECT asset_id FROM assets WHERE name = 'DEC'";
-    private static final String ENCODING_VERSION =
-            "SELECT max((details ->> 'encodingVersion')::int) FROM admin_audit WHERE event = 'EncodingVersionChanged'";
     private static final String LOAD = """
         SELECT sequence, position, chain_hash, frame_sequence, frame_position, frame_chain_hash
         FROM journal_position WHERE consumer = ?
@@ -258,13 +256,33 @@ final class LedgerStore implements AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Drops the indexes of trades by account alone.
+     *
+     * @return why that is not possible now, in which case nothing has changed.
+     */
+    Optional<String> dropAccountIndexes() throws SQLException {
+        batches.endOverlap();
+        final Optional<String> hindrance = AccountIndexes.drop(connection);
+        if (hindrance.isPresent()) {
+            connection.rollback();
+        } else {
+            Sql.commit(connection);
+        }
+        return hindrance;
+    }
+
+    boolean hasAccountIndexes() throws SQLException {
+        return transact(() -> AccountIndexes.exist(connection));
+    }
+
     boolean isLayoutSwitched() throws SQLException {
         return transact(() -> LedgerLayout.read(connection).isCompact());
     }
 
     /** Returns the last encoding version that the stored events have switched on; 0 if there is none. */
     long encodingVersion() throws SQLException {
-        return transact(() -> Sql.number(connection, ENCODING_VERSION));
+        return transact(() -> StoredEncoding.version(connection));
     }
 
     /** Checks that PostgreSQL still responds. */

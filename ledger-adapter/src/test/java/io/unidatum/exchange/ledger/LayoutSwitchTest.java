@@ -153,6 +153,54 @@ class LayoutSwitchTest {
         }
     }
 
+    @Test
+    void shouldDropTheIndexesByAccountOnlyAtVersion13AndAfterALongReader() throws SQLException {
+        market.script().encodingVersion(EncodingVersions.CUTOFFS - 1).end();
+        try (StepwiseLedger ledger = ledger();
+                Connection dump = postgres.connect(database)) {
+            tradeOn(ledger);
+            assertThat(accountIndexes()).isNotEmpty();
+
+            dump.setAutoCommit(false);
+            Sql.execute(dump, "LOCK trades IN ACCESS SHARE MODE");
+            market.script().encodingVersion(EncodingVersions.CUTOFFS).end();
+            tradeOn(ledger);
+            assertThat(layout(ledger).message()).contains("their removal waits");
+            assertThat(accountIndexes()).isNotEmpty();
+        }
+
+        try (StepwiseLedger next = ledger()) {
+            next.stepUntil(() -> accountIndexes().isEmpty());
+            tradeOn(next);
+            assertThat(layout(next)).isEqualTo(Diagnosis.UP);
+        }
+    }
+
+    @Test
+    void shouldKeepTheIndexesByAccountUntilTheirSuccessorsAreBuilt() throws SQLException {
+        postgres.execute(database, "DROP INDEX trades_taker_market");
+        market.script().encodingVersion(EncodingVersions.CUTOFFS).end();
+        try (StepwiseLedger ledger = ledger()) {
+            tradeOn(ledger);
+            assertThat(layout(ledger).message()).endsWith("are not built yet");
+            assertThat(accountIndexes()).isNotEmpty();
+
+            postgres.execute(
+                    database,
+                    "CREATE INDEX trades_taker_market ON trades (taker_account, instrument_id, trade_id NULLS FIRST)");
+            ledger.stepUntil(() -> accountIndexes().isEmpty());
+        }
+    }
+
+    private List<String> accountIndexes() {
+        try {
+            return postgres.query(
+                    database, "SELECT indexname FROM pg_indexes WHERE indexdef LIKE '%aker_account, trade_id)'");
+        } catch (final SQLException ex) {
+            throw new IllegalStateException(ex);
+        }
+    }
+
     private StepwiseLedger ledger() {
         return new StepwiseLedger(
                 LedgerContexts.of(postgres, database),

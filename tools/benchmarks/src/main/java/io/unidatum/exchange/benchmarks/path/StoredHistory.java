@@ -48,7 +48,7 @@ final class StoredHistory {
             // Use a single transaction, so that now() is constant.
             connection.setAutoCommit(false);
             statement.execute("SET timezone = 'UTC'");
-            statement.execute("DROP INDEX trades_instrument, " + OTHER_INDEXES);
+            statement.execute("DROP INDEX IF EXISTS trades_instrument, " + OTHER_INDEXES);
             statement.execute("SELECT ensure_partitions(now() - n * interval '25 days') FROM generate_series(0, 4) n");
             final List<String> inserts = new ArrayList<>();
             try (ResultSet partitions = statement.executeQuery("SELECT name, from_time, to_time FROM partitions"
