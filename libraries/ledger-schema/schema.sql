@@ -47,6 +47,7 @@ CREATE OR REPLACE FUNCTION public.add_trades_to_revenue(first_id bigint, last_id
  SET plan_cache_mode TO 'force_custom_plan'
  SET enable_seqscan TO 'off'
  SET jit TO 'off'
+ SET work_mem TO '16MB'
  SET search_path TO 'public', 'pg_temp'
 AS $function$
 DECLARE
@@ -66,16 +67,21 @@ BEGIN
       fees = r.fees + excluded.fees, rebates = r.rebates + excluded.rebates),
   parties (day, instrument_id, account_id) AS (
     SELECT day, instrument_id, maker_account FROM batch UNION SELECT day, instrument_id, taker_account FROM batch),
-  newcomers AS (
+  in_market AS (
     INSERT INTO revenue_counted_firms
-    SELECT DISTINCT day, scope, item_id,
+    SELECT day, 'market', instrument_id,
       coalesce((SELECT master_account FROM accounts a WHERE a.account_id = p.account_id), p.account_id)
-    FROM parties p JOIN instruments USING (instrument_id),
-      LATERAL (VALUES ('exchange', 0), ('asset', base_asset), ('asset', quote_asset), ('market', instrument_id))
-        AS scopes (scope, item_id)
+    FROM parties p
+    ON CONFLICT DO NOTHING RETURNING *),
+  elsewhere AS (
+    INSERT INTO revenue_counted_firms
+    SELECT DISTINCT day, scopes.scope, scopes.item_id, firm
+    FROM in_market m JOIN instruments ON instrument_id = m.item_id,
+      LATERAL (VALUES ('exchange', 0::bigint), ('asset', base_asset), ('asset', quote_asset)) AS scopes (scope, item_id)
     ON CONFLICT DO NOTHING RETURNING *),
   counts AS (
-    INSERT INTO revenue_customers AS r SELECT day, scope, item_id, count(*) FROM newcomers GROUP BY 1, 2, 3
+    INSERT INTO revenue_customers AS r
+    SELECT day, scope, item_id, count(*) FROM (TABLE in_market UNION ALL TABLE elsewhere) newcomers GROUP BY 1, 2, 3
     ON CONFLICT (day, scope, item_id) DO UPDATE SET customers = r.customers + excluded.customers)
   SELECT max(day) INTO last_day FROM batch;
 
@@ -501,6 +507,19 @@ BEGIN
   RAISE EXCEPTION '% is append-only: % refused', TG_TABLE_NAME, TG_OP USING ERRCODE = 'restrict_violation';
 END $function$;
 
+CREATE OR REPLACE FUNCTION public.refuse_older_archiver()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM merged_partitions WHERE to_time > OLD.from_time AND to_time <= OLD.to_time) THEN
+    RAISE EXCEPTION 'the partitions of this period are merged, and this build cannot restore them: upgrade it';
+  END IF;
+  RETURN NEW;
+END $function$;
+COMMENT ON FUNCTION refuse_older_archiver() IS 'Keeps a period archived while any of its partitions is merged';
+
 CREATE OR REPLACE FUNCTION public.refuse_older_build()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -897,6 +916,7 @@ CREATE TABLE archive_periods (
   CHECK (state = ANY (ARRAY['exporting'::text, 'exported'::text, 'archived'::text, 'restoring'::text, 'restored'::text])),
   UNIQUE (to_time)
 );
+CREATE TRIGGER refuse_older_archiver BEFORE UPDATE OF state ON archive_periods FOR EACH ROW WHEN (new.state <> 'archived'::text) EXECUTE FUNCTION refuse_older_archiver();
 COMMENT ON TABLE archive_periods IS 'Consecutive periods whose partitions are written to files';
 COMMENT ON COLUMN archive_periods.folder IS 'The name of its folder in HISTORY_ARCHIVE_DIR';
 COMMENT ON COLUMN archive_periods.state IS 'Rows are missing from the database while it is archived or restoring';
@@ -1467,6 +1487,16 @@ CREATE TABLE market_fees (
 );
 COMMENT ON TABLE market_fees IS 'A market''s own rates, parts per million; they also hold for higher tiers without their own';
 COMMENT ON COLUMN market_fees.enabled IS 'False: removed';
+
+CREATE TABLE merged_partitions (
+  table_name text NOT NULL,
+  from_time timestamp with time zone NOT NULL,
+  to_time timestamp with time zone NOT NULL,
+  name text NOT NULL,
+  PRIMARY KEY (table_name, from_time),
+  UNIQUE (name)
+);
+COMMENT ON TABLE merged_partitions IS 'Archived partitions whose kept rows are now part of a larger partition. A restore creates them again';
 
 CREATE TABLE movements (
   sequence bigint NOT NULL,
@@ -2852,6 +2882,8 @@ COMMENT ON COLUMN withdrawals.beneficiary IS 'The name of whoever is to be paid,
 COMMENT ON COLUMN withdrawals.reference IS 'The payment''s reference, given when the withdrawal was ended';
 
 ALTER TABLE archive_files ADD FOREIGN KEY (period_id) REFERENCES archive_periods(period_id);
+
+ALTER TABLE merged_partitions ADD FOREIGN KEY (table_name) REFERENCES partition_plan(table_name);
 
 ALTER TABLE partitions ADD FOREIGN KEY (table_name) REFERENCES partition_plan(table_name);
 

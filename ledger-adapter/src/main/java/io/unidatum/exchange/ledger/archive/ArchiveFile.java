@@ -16,8 +16,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -71,7 +73,29 @@ record ArchiveFile(
     }
 
     String name() {
-        return String.format(Locale.ROOT, "%s.%06d.csv.gz", partition.name(), number);
+        return name(partition.name(), number);
+    }
+
+    /** Returns those of a period's recorded files that are missing or damaged. Its partitions need not exist. */
+    static List<Path> damaged(final Connection connection, final ArchivePeriod period, final Path folder)
+            throws SQLException, IOException {
+        final Map<Path, String> checksums = new LinkedHashMap<>();
+        Sql.each(
+                connection,
+                "SELECT partition_name, number, sha256 FROM archive_files WHERE period_id = ? ORDER BY 1, 2",
+                row -> checksums.put(folder.resolve(name(row.getString(1), row.getInt(2))), row.getString(3)),
+                period.id());
+        final List<Path> damaged = new ArrayList<>();
+        for (final Map.Entry<Path, String> file : checksums.entrySet()) {
+            if (!hasChecksum(file.getKey(), file.getValue())) {
+                damaged.add(file.getKey());
+            }
+        }
+        return damaged;
+    }
+
+    private static String name(final String partitionName, final int number) {
+        return String.format(Locale.ROOT, "%s.%06d.csv.gz", partitionName, number);
     }
 
     /** Writes the file durably, and then records it in the connection's transaction. */
@@ -113,7 +137,10 @@ record ArchiveFile(
 
     /** Whether the file exists and has the recorded checksum. */
     boolean isIntact(final Path folder) throws IOException {
-        final Path file = folder.resolve(name());
+        return hasChecksum(folder.resolve(name()), sha256);
+    }
+
+    private static boolean hasChecksum(final Path file, final String sha256) throws IOException {
         if (!Files.isRegularFile(file)) {
             return false;
         }

@@ -29,6 +29,7 @@ public final class HistoryArchive implements AutoCloseable {
     private final Path root;
     private final Consumer<String> progress;
     private final int rowsPerFile;
+    private final MergedPartitions merged;
 
     HistoryArchive(final MaintenanceSession session, final Path root, final Consumer<String> progress) {
         this(session, root, progress, ROWS_PER_FILE);
@@ -41,6 +42,7 @@ public final class HistoryArchive implements AutoCloseable {
         this.root = root;
         this.progress = progress;
         this.rowsPerFile = rowsPerFile;
+        this.merged = new MergedPartitions(session, progress);
     }
 
     /**
@@ -71,15 +73,18 @@ public final class HistoryArchive implements AutoCloseable {
     /** Restores all archived periods that overlap a half-open range of time, and returns their number. */
     public int restore(final Instant from, final Instant to) throws SQLException, IOException {
         requireRoot();
-        int count = 0;
-        for (final ArchivePeriod period : ArchivePeriod.all(connection)) {
-            final boolean isWhole = period.state() == State.EXPORTING || period.state() == State.RESTORED;
-            if (!isWhole && period.from().isBefore(to) && period.to().isAfter(from)) {
-                restore(period);
-                count++;
-            }
+        final List<ArchivePeriod> periods = ArchivePeriod.all(connection).stream()
+                .filter(period -> period.state() != State.EXPORTING && period.state() != State.RESTORED)
+                .filter(period -> period.from().isBefore(to) && period.to().isAfter(from))
+                .toList();
+        if (!periods.isEmpty()) {
+            merged.separate(
+                    periods.get(0).from(), periods.get(periods.size() - 1).to());
         }
-        return count;
+        for (final ArchivePeriod period : periods) {
+            restore(period);
+        }
+        return periods.size();
     }
 
     /** Reads every recorded file, and returns those that are missing or damaged. */
@@ -87,12 +92,7 @@ public final class HistoryArchive implements AutoCloseable {
         requireRoot();
         final List<Path> damaged = new ArrayList<>();
         for (final ArchivePeriod period : ArchivePeriod.all(connection)) {
-            final Path folder = root.resolve(period.folder());
-            for (final ArchiveFile file : ArchiveFile.of(connection, Partition.of(connection, period))) {
-                if (!file.isIntact(folder)) {
-                    damaged.add(folder.resolve(file.name()));
-                }
-            }
+            damaged.addAll(ArchiveFile.damaged(connection, period, root.resolve(period.folder())));
         }
         return damaged;
     }
@@ -119,6 +119,7 @@ public final class HistoryArchive implements AutoCloseable {
             archive(next);
             count++;
         }
+        merged.merge();
         return count;
     }
 

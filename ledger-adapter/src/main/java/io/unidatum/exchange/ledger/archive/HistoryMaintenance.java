@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sums up revenue, builds pending indexes and archives old periods on the operator's schedule, while this adapter is
- * the active one. A standby that takes over terminates this process's connections, and with them its work. Thread safe.
+ * Sums up revenue, builds pending indexes, merges archived partitions and archives old periods on the operator's
+ * schedule, while this adapter is the active one. A standby that takes over terminates this process's connections, and
+ * with them its work. Thread safe.
  */
 public final class HistoryMaintenance implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(HistoryMaintenance.class);
@@ -128,6 +129,9 @@ public final class HistoryMaintenance implements LedgerCompanion {
             if (context.afterDays > 0 && now != null) {
                 new HistoryArchive(session, context.folder, this::onProgress)
                         .archiveOnSchedule(now.minusDays(context.afterDays).toInstant());
+            } else {
+                // An operator may have archived periods before encoding version 13, or interrupted the command.
+                new MergedPartitions(session, this::onProgress).merge();
             }
         }
     }

@@ -96,12 +96,17 @@ record Partition(
 
     /** Returns the names of the columns, separated by commas. */
     String columns(final Connection connection) throws SQLException {
+        return columnsOf(connection, name);
+    }
+
+    /** Returns the names of any table's columns, separated by commas. */
+    static String columnsOf(final Connection connection, final String relation) throws SQLException {
         return Sql.find(
                 connection,
                 "SELECT string_agg(quote_ident(attname), ',' ORDER BY attnum) FROM pg_attribute"
                         + " WHERE attrelid = ?::regclass AND attnum > 0 AND NOT attisdropped",
                 row -> row.getString(1),
-                name);
+                relation);
     }
 
     private List<String> orderColumns() {

@@ -23,7 +23,7 @@ record PartitionSwap(MaintenanceSession session, ArchivePeriod period, List<Part
             ALTER TABLE %1$s_kept RENAME TO %1$s;
             ALTER TABLE %2$s ATTACH PARTITION %1$s %3$s;
             ALTER TABLE %1$s DROP CONSTRAINT bounds""";
-    private static final String PROTECT = """
+    static final String PROTECT = """
             CREATE TRIGGER append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON %s
             FOR EACH STATEMENT EXECUTE FUNCTION refuse_change()""";
 

@@ -48,6 +48,15 @@ class HistoryArchiveTest {
 
     private static final List<String> TABLES =
             List.of("orders", "trades", "ledger_entries", "order_reductions", "order_status_changes");
+    private static final String OPEN_IN_EACH_MONTH = "UPDATE orders SET status = 2 WHERE order_id IN (1, 51, 101)";
+
+    private static final String VERSION_13 = """
+            INSERT INTO admin_audit
+            VALUES (2, now(), 'EncodingVersionChanged', NULL, 0, gen_random_uuid(), '{"encodingVersion": 13}')""";
+
+    private static final String WAITS_FOR_FEBRUARY =
+            "SELECT FROM pg_locks WHERE NOT granted AND relation = 'order_rows_2024_02_01'::regclass";
+
     private static final TestPostgres.Preparation FOUR_MONTHS = HistoryArchiveTest::generate;
 
     private final TestPostgres postgres = TestPostgres.shared();
@@ -209,6 +218,105 @@ class HistoryArchiveTest {
 
         assertThat(contents()).isEqualTo(before);
         assertClean();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldMergePeriodsThatWereArchivedEarlierAndRestoreEachByItself(final boolean isSwitched) throws Exception {
+        execute(OPEN_IN_EACH_MONTH);
+        if (isSwitched) {
+            ledger.switchLayoutHalfwayThrough(0);
+        }
+        final List<String> whole = contents();
+        assertThat(archive(3)).isEqualTo(3);
+        final List<String> kept = contents();
+        assertThat(partitionsOfTrades()).hasSize(4);
+
+        execute(VERSION_13);
+        assertThat(archive(3)).isZero();
+
+        assertThat(partitionsOfTrades()).containsExactly("trades_until_2024_04_01", "trades_2024_04_01");
+        assertThat(query("SELECT FROM partitions"))
+                .hasSize(2 * query("TABLE partition_plan").size());
+        assertThat(contents()).isEqualTo(kept);
+        assertThatThrownBy(() -> execute("DELETE FROM trades_until_2024_04_01")).hasMessageContaining("append-only");
+        assertClean();
+
+        restore(1);
+        assertThat(partitionsOfTrades())
+                .containsExactly(
+                        "trades_until_2024_02_01", "trades_2024_02_01", "trades_until_2024_04_01", "trades_2024_04_01");
+        assertClean();
+        assertThat(archive(3)).isOne();
+        assertThat(partitionsOfTrades()).hasSize(2);
+        assertThat(contents()).isEqualTo(kept);
+
+        try (HistoryArchive archive = open(step -> {})) {
+            assertThat(archive.restore(startOf(0), startOf(3))).isEqualTo(3);
+        }
+        assertThat(contents()).isEqualTo(whole);
+        assertThat(query("TABLE merged_partitions")).isEmpty();
+        assertClean();
+    }
+
+    @Test
+    void shouldVerifyTheFilesOfMergedPeriodsAndKeepAnOlderBuildFromRestoringThem() throws Exception {
+        execute(VERSION_13);
+        archive(3);
+        final String first =
+                query("SELECT folder FROM archive_periods ORDER BY to_time").get(0);
+        final Path file = folder.resolve(first).resolve("trades_2024_01_01.000001.csv.gz");
+
+        try (HistoryArchive archive = open(step -> {})) {
+            assertThat(archive.damagedFiles()).isEmpty();
+            Files.delete(file);
+            assertThat(archive.damagedFiles()).containsExactly(file);
+        }
+        assertThatThrownBy(() -> execute("UPDATE archive_periods SET state = 'restoring'"))
+                .hasMessageContaining("upgrade it");
+    }
+
+    @Test
+    void shouldKeepAChangeThatTheWriterMakesDuringAMerge() throws Exception {
+        execute(OPEN_IN_EACH_MONTH);
+        ledger.switchLayoutHalfwayThrough(0);
+        archive(3);
+        execute(VERSION_13);
+        final FutureTask<Integer> merge = new FutureTask<>(() -> archive(3));
+
+        try (Connection writer = source.getConnection()) {
+            // The merge of this table copies its rows, and then has to wait for the writer's transaction.
+            writer.setAutoCommit(false);
+            Sql.execute(writer, "LOCK order_rows_2024_02_01 IN SHARE MODE");
+            Daemons.start("merge", merge);
+            await().until(() -> !query(WAITS_FOR_FEBRUARY).isEmpty());
+            Sql.execute(writer, "UPDATE order_rows SET status = 4, last_sequence = 9999 WHERE order_id = 51");
+            writer.commit();
+        }
+        merge.get();
+
+        assertThat(query("SELECT order_id, status FROM order_rows_until_2024_04_01 ORDER BY 1"))
+                .containsExactly("51|4", "101|2");
+    }
+
+    @Test
+    void shouldMergeNoMoreThanItsLimitAndRemoveTheCopyOfAnInterruptedMerge() throws Exception {
+        execute(OPEN_IN_EACH_MONTH);
+        archive(3);
+        execute(VERSION_13 + "; CREATE TABLE orders_until_2024_02_01_kept (LIKE orders)");
+        final List<String> kept = contents();
+
+        try (MaintenanceSession session = MaintenanceSession.tryOpen(source)) {
+            // Each month keeps one page of trades, which is already the limit.
+            new MergedPartitions(session, step -> {}, 8_192).merge();
+            assertThat(partitionsOfTrades()).hasSize(4);
+            new MergedPartitions(session, step -> {}).merge();
+        }
+
+        assertThat(partitionsOfTrades()).hasSize(2);
+        assertThat(query("SELECT tablename FROM pg_tables WHERE tablename LIKE '%kept'"))
+                .isEmpty();
+        assertThat(contents()).isEqualTo(kept);
     }
 
     @Test
@@ -430,6 +538,10 @@ class HistoryArchiveTest {
         return query(TABLES.stream()
                 .map(table -> "SELECT r::text FROM " + table + " r")
                 .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY 1")));
+    }
+
+    private List<String> partitionsOfTrades() throws SQLException {
+        return query("SELECT name FROM partitions WHERE table_name = 'trades' ORDER BY from_time");
     }
 
     private List<String> states() throws SQLException {
