@@ -49,7 +49,8 @@ public record InstalledPostgres(Path home) {
         if (RunningPostgres.isExternal(settings)) {
             throw new IllegalArgumentException(SETTING + " and POSTGRES_HOST both name a server: set only one of them");
         }
-        final InstalledPostgres installed = new InstalledPostgres(Path.of(folder).toAbsolutePath());
+        final InstalledPostgres installed =
+                new InstalledPostgres(Path.of(folder).toAbsolutePath());
         for (final String name : PROGRAMS) {
             if (!Files.isExecutable(installed.program(name))) {
                 throw new IllegalArgumentException(SETTING + "=" + folder + " has no program bin/" + name

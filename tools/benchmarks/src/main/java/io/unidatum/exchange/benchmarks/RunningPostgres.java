@@ -35,7 +35,8 @@ public record RunningPostgres(String version, String flags, Path programs) {
         try (Stream<Path> files = Files.find(folder, 3, (file, attributes) -> file.endsWith("postmaster.pid"))) {
             lockFile = files.findFirst().orElseThrow(() -> new IOException("no PostgreSQL runs below " + folder));
         }
-        final String url = "jdbc:postgresql://127.0.0.1:" + Files.readAllLines(lockFile).get(PORT_LINE) + "/postgres";
+        final String url =
+                "jdbc:postgresql://127.0.0.1:" + Files.readAllLines(lockFile).get(PORT_LINE) + "/postgres";
         try (Connection connection = DriverManager.getConnection(url, "postgres", "")) {
             confirm(connection, settings);
         }

@@ -54,7 +54,8 @@ class InstalledPostgresTest {
         final Path build = folder.resolve("build");
         script(build.resolve("bin/exchange"), "exec \"$(dirname \"$0\")/../embedded/postgres-18/bin/postgres\" -V");
         script(build.resolve("embedded/postgres-18/bin/postgres"), "echo embedded");
-        final Path jar = Files.createFile(Files.createDirectory(build.resolve("lib")).resolve("cli.jar"));
+        final Path jar =
+                Files.createFile(Files.createDirectory(build.resolve("lib")).resolve("cli.jar"));
         final Distribution original = new Distribution(build.resolve("bin/exchange"));
 
         try (Cleanup cleanup = new Cleanup()) {

@@ -49,8 +49,8 @@ public final class HistoryProgram {
     private void run() throws Exception {
         try (Cleanup cleanup = new Cleanup()) {
             final Path folder = cleanup.folder(settings, "bench-history");
-            final RunningExchange exchange =
-                    StartedExchange.start(Distribution.own(), folder, Map.of(), cleanup).running();
+            final RunningExchange exchange = StartedExchange.start(Distribution.own(), folder, Map.of(), cleanup)
+                    .running();
             final long startNs = System.nanoTime();
             StoredHistory.fill(exchange, trades, settings.number("DAYS", 1_000, 1));
             System.out.println(

@@ -52,8 +52,10 @@ record ManyDays(int days, int tradesPerDay, int markets, int turns) {
     }
 
     private void archive(final DataSource source, final Path folder) throws IOException, SQLException {
-        final Instant end =
-                PagedLedger.FIRST_DAY.plusDays(days).atStartOfDay(ZoneOffset.UTC).toInstant();
+        final Instant end = PagedLedger.FIRST_DAY
+                .plusDays(days)
+                .atStartOfDay(ZoneOffset.UTC)
+                .toInstant();
         final long startNs = System.nanoTime();
         try (HistoryArchive archive = HistoryArchive.open(source, folder, step -> {})) {
             final int archived = archive.archive(end);

@@ -37,9 +37,8 @@ record ManyMarkets(long trades, int markets, int turns) {
         Figures.print("markets_count", markets, "markets");
         Figures.print("markets_trades", trades, "rows");
 
-        final TurnResults results = runner.compare(
-                1,
-                contender -> new BuildProgram(contender, MeasuredPagingProgram.class, settings)
+        final TurnResults results =
+                runner.compare(1, contender -> new BuildProgram(contender, MeasuredPagingProgram.class, settings)
                         .with("CLASSPATH", classPath(contender))
                         .with("TRADES", trades)
                         .with("TURNS", turns)

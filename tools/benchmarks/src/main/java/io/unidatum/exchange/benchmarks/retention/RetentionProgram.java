@@ -3,6 +3,7 @@ package io.unidatum.exchange.benchmarks.retention;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Machine;
+import io.unidatum.exchange.benchmarks.RunningPostgres;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Files;
@@ -62,6 +63,7 @@ public final class RetentionProgram {
             builder.setDataDirectory(folder.resolve("data")).setCleanDataDirectory(false);
             SERVER.forEach(builder::setServerConfig);
             final EmbeddedPostgres server = cleanup.add(builder.start());
+            RunningPostgres.confirmBelow(folder, settings);
             final DataSource source = server.getPostgresDatabase();
             Flyway.configure()
                     .dataSource(source)
