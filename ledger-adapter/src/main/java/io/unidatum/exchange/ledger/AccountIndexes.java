@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.postgresql.util.PSQLException;
 
 /**
- * The two indexes of trades by account alone. They are a third of a trade's cost, and only builds from before encoding
+ * The two indexes of trades by account alone. They add to the cost of every trade, and only builds from before encoding
  * version 13 read them. Stateless.
  */
 final class AccountIndexes {

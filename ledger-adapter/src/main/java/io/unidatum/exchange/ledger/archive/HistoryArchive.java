@@ -118,6 +118,10 @@ public final class HistoryArchive implements AutoCloseable {
         while ((next = ArchivePeriod.addNext(connection, before)) != null) {
             archive(next);
             count++;
+            // Every partition slows down the queries that archive the next period.
+            if (count % MergedPartitions.MAX_AT_ONCE == 0) {
+                merged.mergeWhatIsPossible();
+            }
         }
         merged.merge();
         return count;

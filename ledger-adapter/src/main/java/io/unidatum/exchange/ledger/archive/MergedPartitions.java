@@ -12,19 +12,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.postgresql.util.PSQLException;
 
 /**
  * Merges the partitions of archived periods, so that queries need not plan and lock one for each day. A restore
  * separates its periods' partitions again. All other work on the archive therefore sees only the original partitions.
  *
- * @param maxBytes the most table data in a merged partition. Each merge copies the whole partition, and compares it
- *     with the original while the writer is paused, so this limit bounds both the work and the pause.
+ * @param maxBytes the most table data in a merged partition. Each merge copies the whole partition, and reads its
+ *     open orders again while the writer is paused, so this limit bounds both the work and the pause.
  */
 record MergedPartitions(MaintenanceSession session, Consumer<String> progress, long maxBytes) {
-    private static final long MAX_BYTES = 128L << 20;
+    private static final long MAX_BYTES = 64L << 20;
 
     /** Bounds the locks of one merge, and the time for which readers wait while its partitions are dropped. */
-    private static final int MAX_AT_ONCE = 32;
+    static final int MAX_AT_ONCE = 32;
+
+    private static final String HAS_DEPENDENT_OBJECTS = "2BP01";
 
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("uuuu_MM_dd").withZone(ZoneOffset.UTC);
@@ -49,14 +52,32 @@ record MergedPartitions(MaintenanceSession session, Consumer<String> progress, l
 
     /** Merges all neighbouring archived partitions, unless a build that cannot restore them may still be in use. */
     void merge() throws SQLException, IOException {
+        final List<String> obstacles = mergeWhatIsPossible();
+        if (!obstacles.isEmpty()) {
+            throw new ArchiveException("some archived partitions cannot be merged: " + String.join("; ", obstacles)
+                    + ". Make your objects use the whole table instead of a partition");
+        }
+    }
+
+    /** Works like {@link #merge()}, but returns the operator's objects that prevent a merge. */
+    List<String> mergeWhatIsPossible() throws SQLException, IOException {
+        final List<String> obstacles = new ArrayList<>();
         if (StoredEncoding.version(session.connection()) < EncodingVersions.CUTOFFS) {
-            return;
+            return obstacles;
         }
         for (final Plan plan : Plan.all(session.connection())) {
-            for (List<PartitionBounds> run = nextRun(plan); run.size() > 1; run = nextRun(plan)) {
-                merge(plan, run);
+            try {
+                for (List<PartitionBounds> run = nextRun(plan); run.size() > 1; run = nextRun(plan)) {
+                    merge(plan, run);
+                }
+            } catch (final PSQLException ex) {
+                if (!HAS_DEPENDENT_OBJECTS.equals(ex.getSQLState())) {
+                    throw ex;
+                }
+                obstacles.add(ex.getServerErrorMessage().getDetail());
             }
         }
+        return obstacles;
     }
 
     /** Gives the periods between two of their bounds their original partitions back. */

@@ -24,9 +24,10 @@ record Repartitioning(MaintenanceSession session, Plan plan) {
             INSERT INTO %1$s_kept SELECT * FROM %2$s WHERE %4$s ORDER BY %3$s;
             ANALYZE %1$s_kept""";
 
+    /** The writer changes only open orders. */
     private static final String REFRESH = """
             UPDATE %1$s_kept k SET (%4$s) = ROW(o.*) FROM (SELECT * FROM %2$s WHERE %3$s) o
-            WHERE o.order_id = k.order_id AND o.last_sequence <> k.last_sequence""";
+            WHERE k.status <= 2 AND o.order_id = k.order_id AND o.last_sequence <> k.last_sequence""";
 
     private static final String ATTACH = """
             ALTER TABLE %1$s_kept RENAME TO %1$s;
@@ -74,14 +75,15 @@ record Repartitioning(MaintenanceSession session, Plan plan) {
             session.execute(COPY.formatted(
                     partition.name(), plan.parent, plan.key, partition.condition(plan.timeColumn), plan.options));
         }
-        refreshOpenOrders(fresh);
-        session.awaitOlderTransactions();
         final String oldNames = old.stream().map(PartitionBounds::name).collect(Collectors.joining(", "));
+        // The ledger's time has passed these partitions, so the numbers of their rows no longer change.
+        if (rows(old, "") != rows(fresh, "_kept")) {
+            throw new ArchiveException("the copies of " + oldNames + " lack rows, so nothing was changed");
+        }
+        session.awaitOlderTransactions();
+        refreshOpenOrders(fresh);
         session.transactWithLocks(oldNames, () -> {
             refreshOpenOrders(fresh);
-            if (rows(old, "") != rows(fresh, "_kept")) {
-                throw new ArchiveException("the copies of " + oldNames + " lack rows, so nothing was changed");
-            }
             bookkeeping.run();
             session.execute("DROP TABLE " + oldNames);
             for (final PartitionBounds partition : old) {

@@ -277,6 +277,16 @@ class HistoryArchiveTest {
     }
 
     @Test
+    void shouldNameAViewOfAPartitionAndMergeTheOtherTables() throws Exception {
+        archive(3);
+        execute(VERSION_13 + "; CREATE VIEW report AS TABLE order_amendments_2024_02_01");
+
+        assertThatThrownBy(() -> archive(3))
+                .hasMessageContaining("cannot be merged: view report depends on table order_amendments_2024_02_01");
+        assertThat(partitionsOfTrades()).hasSize(2);
+    }
+
+    @Test
     void shouldKeepAChangeThatTheWriterMakesDuringAMerge() throws Exception {
         execute(OPEN_IN_EACH_MONTH);
         ledger.switchLayoutHalfwayThrough(0);
