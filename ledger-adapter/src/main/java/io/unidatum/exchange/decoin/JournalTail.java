@@ -15,10 +15,10 @@ import java.util.Optional;
  */
 final class JournalTail implements DecListener {
     /**
-     * The ledger has at most three unwritten batches, in which each change takes at least one row, so the tail reaches
+     * The ledger has at most four unwritten batches, in which each change takes at least one row, so the tail reaches
      * back to the ledger's position. If larger batches overflow it, windows only wait until the ledger has caught up.
      */
-    static final int CAPACITY = 3 * LedgerContext.DEFAULT_MAX_BATCH_ROWS;
+    static final int CAPACITY = 4 * LedgerContext.DEFAULT_MAX_BATCH_ROWS;
 
     private final Wakeup wakeup = new Wakeup();
     private final Deque<Change> changes = new ArrayDeque<>();

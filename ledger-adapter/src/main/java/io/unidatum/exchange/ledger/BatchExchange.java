@@ -1,13 +1,18 @@
 package io.unidatum.exchange.ledger;
 
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Passes batches from the follower to the writer, and journal start points in the other direction. It is a ring of
- * three batches, so that one can be filled while two are written. A follower that has handed all three over must wait.
+ * four batches, so that one can be filled while three are written. A follower that has handed all four over must wait.
  */
 final class BatchExchange {
-    private final JournalBatch[] ring = {new JournalBatch(), new JournalBatch(), new JournalBatch()};
+    private final JournalBatch[] ring = Stream.generate(JournalBatch::new)
+            .limit(BatchTransactions.MAX_IN_FLIGHT + 1)
+            .toArray(JournalBatch[]::new);
     private volatile long handedOver;
     private volatile long released;
     private volatile StartPoint startPoint;
@@ -36,9 +41,11 @@ final class BatchExchange {
         return released < handedOver ? at(released) : null;
     }
 
-    /** Returns the batch after the one to write, or null. Writer thread only. */
-    JournalBatch peekNext() {
-        return released + 1 < handedOver ? at(released + 1) : null;
+    /** Returns the batch to write and the following ones that may be in flight with it. Writer thread only. */
+    List<JournalBatch> peekForWriting() {
+        return LongStream.range(released, Math.min(handedOver, released + BatchTransactions.MAX_IN_FLIGHT))
+                .mapToObj(this::at)
+                .toList();
     }
 
     /** Returns the current batch to the follower for reuse. Writer thread only. */

@@ -5,7 +5,12 @@ import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,18 +18,21 @@ import org.slf4j.LoggerFactory;
  * Writes each batch in one transaction, which also advances the stored position on condition that it equals the batch's
  * start. Batches therefore commit in journal order, and of two writers that race, the slower one writes nothing.
  *
- * <p>While the ledger is behind, two connections take alternate batches. New orders and trades are most of the work and
- * depend on no other row, so they are {@linkplain CopyAhead copied ahead}. Each of these tables takes one batch at a
- * time, which keeps its ids ascending on disk. Everything else waits for the previous commit.
+ * <p>While the ledger is behind, up to three connections take the batches in turn. New orders and trades are most of
+ * the work and depend on no other row, so they are {@linkplain CopyAhead copied ahead}. Everything else waits for the
+ * previous commit. One batch can thus commit while the next copies its trades, and the third its orders.
  *
- * <p>That wait happens in this process, so PostgreSQL cannot detect a deadlock: a third session may wait for the later
- * transaction while it blocks the earlier one. Both transactions therefore have a short lock timeout. If PostgreSQL
- * refuses anything, both are rolled back. The earlier batch is then written alone, which either succeeds or reports the
- * cause.
+ * <p>The wait for the previous commit happens in this process, so PostgreSQL cannot detect a deadlock: another session
+ * may wait for a later transaction while it blocks an earlier one. Overlapping transactions therefore have a short lock
+ * timeout. If PostgreSQL refuses anything, all of them are rolled back. The earliest batch is then written alone, which
+ * either succeeds or reports the cause.
  *
  * <p>Not thread safe, except for {@link #abort}. An instance lasts as long as the writer's first connection.
  */
 final class BatchTransactions implements AutoCloseable {
+    /** The most batches that have a transaction at the same time. */
+    static final int MAX_IN_FLIGHT = 3;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(BatchTransactions.class);
     private static final String MOVE = """
         WITH term AS MATERIALIZED (SELECT token FROM ledger_term WHERE token = ? FOR SHARE)
@@ -36,8 +44,8 @@ final class BatchTransactions implements AutoCloseable {
         """;
 
     private final Connection first;
-    private final SecondConnection second;
-    private final ExecutorService copyThreads = Daemons.pool("ledger-copy", 2, 2);
+    private final List<ExtraConnection> extras;
+    private final ExecutorService copyThreads = Daemons.pool("ledger-copy", MAX_IN_FLIGHT, MAX_IN_FLIGHT);
     private final int callTimeoutS;
     private final WriteStep.Listener steps;
     private final Partitions partitions = new Partitions();
@@ -45,46 +53,49 @@ final class BatchTransactions implements AutoCloseable {
     /** The layout of the last batch. There is no way back from the compact one. */
     private LedgerLayout layout = LedgerLayout.ORIGINAL;
 
-    /** The copy of the batch that is being written; null if it was not copied ahead. */
-    private CopyAhead current;
+    /** The open transactions that overlap, in journal order; empty while batches are written one at a time. */
+    private final Deque<CopyAhead> copies = new ArrayDeque<>();
 
-    /** The copy of the batch after that; null if there is none. */
-    private CopyAhead next;
-
-    /** Takes ownership of the second connection, but not of the first. */
+    /** Opens further connections from the data source when it needs them. The caller keeps ownership of the first. */
     BatchTransactions(
             final Connection first,
-            final SecondConnection second,
+            final DataSource dataSource,
             final int callTimeoutS,
             final WriteStep.Listener steps) {
         this.first = first;
-        this.second = second;
+        extras = Stream.generate(() -> new ExtraConnection(dataSource))
+                .limit(MAX_IN_FLIGHT - 1)
+                .toList();
         this.callTimeoutS = callTimeoutS;
         this.steps = steps;
     }
 
-    /** See {@link LedgerStore#write}. Afterwards, the next batch's transaction may be open on either connection. */
-    boolean write(final JournalBatch batch, final JournalBatch following, final long token) throws SQLException {
-        if (next != null && next.batch != batch) {
+    /** See {@link LedgerStore#write}. Afterwards, later batches may have open transactions on any connection. */
+    boolean write(final List<JournalBatch> batches, final long token) throws SQLException {
+        final JournalBatch batch = batches.get(0);
+        if (!copies.isEmpty() && copies.getFirst().batch != batch) {
             endOverlap();
         }
-        current = next;
-        final Connection connection = current == null ? first : current.connection;
-        next = prepareCopy(batch, following, connection);
-        if (current == null && next == null) {
+        startCopies(batches);
+        if (copies.isEmpty()) {
             return transact(first, batch, token);
         }
+        final CopyAhead copy = copies.getFirst();
         final boolean isWritten;
         try {
-            isWritten = transact(connection, batch, token);
+            copy.await();
+            // A trigger may have been created since the connection opened. From now on, the copy's locks prevent new
+            // ones.
+            Sql.execute(copy.connection, ExtraConnection.REFUSE_TRIGGERS);
+            isWritten = transact(copy.connection, batch, token);
         } catch (final SQLException ex) {
-            if (!PostgresAccess.isRefusal(ex, connection)) {
+            if (!PostgresAccess.isRefusal(ex, copy.connection)) {
                 throw ex;
             }
             return writeAlone(batch, token, ex);
         }
-        current = null;
-        if (!isWritten || next == null) {
+        copies.removeFirst();
+        if (!isWritten || copies.isEmpty()) {
             endOverlap();
         }
         return isWritten;
@@ -92,47 +103,75 @@ final class BatchTransactions implements AutoCloseable {
 
     /** Rolls back whatever has been copied ahead, so that the first connection is free for other work. */
     void endOverlap() throws SQLException {
-        if (current != null) {
-            current.rollBack();
-            current = null;
+        while (!copies.isEmpty()) {
+            copies.getFirst().rollBack();
+            copies.removeFirst();
         }
-        if (next != null) {
-            next.rollBack();
-            next = null;
-        }
-        second.close();
+        extras.forEach(ExtraConnection::close);
     }
 
-    /** Unblocks a hung call on the second connection. Thread safe. */
+    /** Unblocks a hung call on the extra connections. Thread safe. */
     void abort() {
-        second.abort();
+        extras.forEach(ExtraConnection::abort);
     }
 
     @Override
     public void close() {
-        if (current != null || next != null) {
-            // A copying thread may be in the middle of a call on either connection.
+        if (!copies.isEmpty()) {
+            // A copying thread may be in the middle of a call on any connection.
             PostgresAccess.abort(first);
-            second.abort();
+            abort();
         }
         copyThreads.shutdownNow();
-        second.close();
+        extras.forEach(ExtraConnection::close);
+    }
+
+    /** Starts copying as many of the waiting batches as can overlap. A batch without an overlap is not copied ahead. */
+    private void startCopies(final List<JournalBatch> batches) {
+        if (copies.isEmpty() && canOverlap(batches, 1) && extras.get(0).request() != null) {
+            startCopy(batches.get(0), first);
+        }
+        while (!copies.isEmpty() && canOverlap(batches, copies.size())) {
+            final Connection connection = freeConnection();
+            if (connection == null) {
+                return;
+            }
+            startCopy(batches.get(copies.size()), connection);
+        }
     }
 
     /**
-     * Returns null unless the two batches can overlap. The switch of the layout and new partitions change the tables,
-     * which a transaction that is already open would block or fail to see.
+     * Whether the batch at an index can overlap its predecessor. The switch of the layout and new partitions change the
+     * tables, which a transaction that is already open would block or fail to see.
      */
-    private CopyAhead prepareCopy(final JournalBatch batch, final JournalBatch following, final Connection inUse) {
-        if (following == null
-                || !following.orders.hasNew()
-                || !layout.isCompact()
-                || !partitions.existFor(batch.days())
-                || !partitions.existFor(following.days())) {
-            return null;
+    private boolean canOverlap(final List<JournalBatch> batches, final int index) {
+        return index < batches.size()
+                && batches.get(index).orders.hasNew()
+                && layout.isCompact()
+                && partitions.existFor(batches.get(index - 1).days())
+                && partitions.existFor(batches.get(index).days());
+    }
+
+    /** Returns a connection without an open transaction; null if there is none. */
+    private Connection freeConnection() {
+        if (isFree(first)) {
+            return first;
         }
-        final Connection other = inUse == first ? second.request() : first;
-        return other == null ? null : new CopyAhead(following, other, copyThreads, callTimeoutS);
+        for (final ExtraConnection extra : extras) {
+            final Connection connection = extra.request();
+            if (connection == null || isFree(connection)) {
+                return connection;
+            }
+        }
+        return null;
+    }
+
+    private boolean isFree(final Connection connection) {
+        return copies.stream().noneMatch(copy -> copy.connection == connection);
+    }
+
+    private void startCopy(final JournalBatch batch, final Connection connection) {
+        copies.addLast(new CopyAhead(batch, connection, layout, copies.peekLast(), copyThreads, callTimeoutS));
     }
 
     private boolean writeAlone(final JournalBatch batch, final long token, final SQLException refusal)
@@ -141,7 +180,6 @@ final class BatchTransactions implements AutoCloseable {
                 "event=ledger_overlap_ended message=\"writing a batch alone after: {}\"",
                 refusal.getMessage().lines().findFirst().orElse(""));
         endOverlap();
-        first.rollback();
         partitions.clear();
         candlePeriods.clear();
         return transact(first, batch, token);
@@ -149,17 +187,6 @@ final class BatchTransactions implements AutoCloseable {
 
     private boolean transact(final Connection connection, final JournalBatch batch, final long token)
             throws SQLException {
-        if (current != null) {
-            current.awaitOrders();
-            onOrdersCopied();
-            current.awaitAll();
-            // A trigger may have been created since the connection opened. From now on, the copies' locks prevent new
-            // ones.
-            Sql.execute(connection, SecondConnection.REFUSE_TRIGGERS);
-            onTradesCopied();
-        } else if (next != null) {
-            Sql.execute(connection, CopyAhead.LIMIT_LOCK_WAITS);
-        }
         steps.reached(WriteStep.BEFORE_POSITION);
         if (!movePosition(connection, batch, token)) {
             connection.rollback();
@@ -180,15 +207,13 @@ final class BatchTransactions implements AutoCloseable {
         }
         partitions.ensure(connection, layout, batch.days());
         batch.reference.write(connection);
-        if (current == null) {
+        if (copies.isEmpty()) {
             batch.orders.writeNew(connection, layout);
-            onOrdersCopied();
         }
         batch.orders.writeChanges(connection, layout, partitions);
         steps.reached(WriteStep.AFTER_ORDERS);
-        if (current == null) {
+        if (copies.isEmpty()) {
             batch.writeTrades(connection);
-            onTradesCopied();
         }
         batch.ledger.write(connection, layout);
         steps.reached(WriteStep.AFTER_LEDGER);
@@ -197,18 +222,6 @@ final class BatchTransactions implements AutoCloseable {
         batch.positions.write(connection);
         batch.candles.write(connection);
         candlePeriods.sumUp(connection, batch.lastTimeNs());
-    }
-
-    private void onOrdersCopied() {
-        if (next != null) {
-            next.startOrders(layout);
-        }
-    }
-
-    private void onTradesCopied() {
-        if (next != null) {
-            next.startTrades();
-        }
     }
 
     private static boolean movePosition(final Connection connection, final JournalBatch batch, final long token)

@@ -11,23 +11,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The start of a batch's transaction, which runs on another thread before the previous batch has committed. It copies
- * the new orders and then the trades. Nothing else may use its connection until {@link #awaitAll} has returned. Writer
+ * The start of a batch's transaction, which runs on other threads before the earlier batches have committed. It copies
+ * the new orders and then the trades. Nothing else may use its connection until {@link #await} has returned. Writer
  * thread only.
  */
 final class CopyAhead {
-    /** Limits the lock waits of a transaction that overlaps another. */
-    static final String LIMIT_LOCK_WAITS = "SET LOCAL lock_timeout = '100ms'";
-
-    /** The transaction must see the previous batch once that has committed, whatever the server's default. */
-    private static final String BEGIN = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; " + LIMIT_LOCK_WAITS;
+    /**
+     * The transaction must see the earlier batches once they have committed, whatever the server's default. {@link
+     * BatchTransactions} explains the lock timeout.
+     */
+    private static final String BEGIN =
+            "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '100ms'";
 
     final JournalBatch batch;
     final Connection connection;
-    private final Executor threads;
     private final int timeoutS;
-    private CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-    private CompletableFuture<Void> orders = all;
+    private final CompletableFuture<Void> ordersCopied;
+    private final CompletableFuture<Void> copied;
 
     @FunctionalInterface
     private interface Step {
@@ -35,72 +35,41 @@ final class CopyAhead {
     }
 
     /**
-     * Prepares a copy.
+     * Starts a copy. Its trades wait for those of the previous batch, because the block range indexes of trades need
+     * the rows in order on disk. Its orders wait for the previous orders, because ascending ids fill the
+     * primary key's pages fully and with less work.
      *
      * @param connection a connection without an open transaction.
+     * @param previous the copy of the previous batch; null if that batch has committed.
      * @param timeoutS limits each wait for the copy.
      */
-    CopyAhead(final JournalBatch batch, final Connection connection, final Executor threads, final int timeoutS) {
+    CopyAhead(
+            final JournalBatch batch,
+            final Connection connection,
+            final LedgerLayout layout,
+            final CopyAhead previous,
+            final Executor threads,
+            final int timeoutS) {
         this.batch = batch;
         this.connection = connection;
-        this.threads = threads;
         this.timeoutS = timeoutS;
-    }
-
-    void startOrders(final LedgerLayout layout) {
-        append(() -> {
-            Sql.execute(connection, BEGIN);
-            batch.orders.writeNew(connection, layout);
-        });
-        orders = all;
-    }
-
-    /** Starts copying the trades once the orders are copied, unless copying the orders fails. */
-    void startTrades() {
-        append(() -> batch.writeTrades(connection));
-    }
-
-    void awaitOrders() throws SQLException {
-        await(orders);
-    }
-
-    /** Waits for everything that has been started, and throws its failure. */
-    void awaitAll() throws SQLException {
-        await(all);
-    }
-
-    /**
-     * Waits for everything that has been started, and rolls the transaction back.
-     *
-     * @throws SQLException if the connection has failed.
-     */
-    void rollBack() throws SQLException {
-        try {
-            awaitAll();
-        } catch (final SQLException ex) {
-            // After any other failure, the driver may make a rollback wait forever for the end of the COPY.
-            if (!PostgresAccess.isRefusal(ex, connection)) {
-                throw ex;
-            }
-        }
-        connection.rollback();
-    }
-
-    private void append(final Step step) {
-        all = all.thenRunAsync(
-                () -> {
-                    try {
-                        step.run();
-                    } catch (final SQLException ex) {
-                        throw new CompletionException(ex);
-                    }
-                },
+        ordersCopied = after(previous == null ? null : previous.ordersCopied)
+                .thenRunAsync(
+                        unchecked(() -> {
+                            Sql.execute(connection, BEGIN);
+                            batch.orders.writeNew(connection, layout);
+                        }),
+                        threads);
+        copied = ordersCopied.runAfterBothAsync(
+                after(previous == null ? null : previous.copied),
+                unchecked(() -> batch.writeTrades(connection)),
                 threads);
     }
 
-    private void await(final CompletableFuture<Void> result) throws SQLException {
+    /** Waits until the rows are copied, and throws the copy's failure. */
+    void await() throws SQLException {
         try {
-            result.get(timeoutS, TimeUnit.SECONDS);
+            copied.get(timeoutS, TimeUnit.SECONDS);
         } catch (final ExecutionException ex) {
             if (ex.getCause() instanceof SQLException failure) {
                 throw failure;
@@ -115,5 +84,37 @@ final class CopyAhead {
             Thread.currentThread().interrupt();
             throw new SQLException("the ledger adapter is stopping", ex);
         }
+    }
+
+    /**
+     * Waits for the copy to end, and rolls the transaction back.
+     *
+     * @throws SQLException if the connection has failed.
+     */
+    void rollBack() throws SQLException {
+        try {
+            await();
+        } catch (final SQLException ex) {
+            // After any other failure, the driver may make a rollback wait forever for the end of the COPY.
+            if (!PostgresAccess.isRefusal(ex, connection)) {
+                throw ex;
+            }
+        }
+        connection.rollback();
+    }
+
+    /** The previous copy reports its own failure, because a failure is judged by the state of its connection. */
+    private static CompletableFuture<Void> after(final CompletableFuture<Void> previous) {
+        return previous == null ? CompletableFuture.completedFuture(null) : previous.exceptionally(failure -> null);
+    }
+
+    private static Runnable unchecked(final Step step) {
+        return () -> {
+            try {
+                step.run();
+            } catch (final SQLException ex) {
+                throw new CompletionException(ex);
+            }
+        };
     }
 }

@@ -7,13 +7,14 @@ import io.unidatum.exchange.runtime.trace.Tracing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /**
- * The writer's database access. Its connection holds the writer lock, and {@link BatchTransactions} adds a second one
+ * The writer's database access. Its connection holds the writer lock, and {@link BatchTransactions} adds two more
  * while the ledger is behind.
  *
  * <p>Not thread safe, except for {@link #abort}. After an {@link SQLException} the connection's state is unknown, so
@@ -109,7 +110,7 @@ final class LedgerStore implements AutoCloseable {
     void open(final Consumer<String> onMigration, final Consumer<String> onBlocked) throws SQLException {
         Migrations.applyToLedger(migrations, onBlocked, new MigrationWatch(onMigration));
         connection = dataSource.getConnection();
-        batches = new BatchTransactions(connection, new SecondConnection(dataSource), callTimeoutS, steps);
+        batches = new BatchTransactions(connection, dataSource, callTimeoutS, steps);
         PostgresAccess.prepareForBatches(connection);
     }
 
@@ -143,8 +144,8 @@ final class LedgerStore implements AutoCloseable {
      */
     long promote(final long above) throws SQLException {
         terminateOthers();
-        // A second connection that has broken may have left its session, and with it a batch's locks.
-        end(TERMINATE_OWN, SecondConnection.MARK_KEY);
+        // An extra connection that has broken may have left its session, and with it a batch's locks.
+        end(TERMINATE_OWN, ExtraConnection.MARK_KEY);
         return transact(() -> {
             Sql.change(connection, LOCK_TIMEOUT);
             return Sql.number(connection, PROMOTE, above);
@@ -221,18 +222,18 @@ final class LedgerStore implements AutoCloseable {
     }
 
     /**
-     * Writes a batch and advances the position to its end, atomically.
+     * Writes the first of the waiting batches and advances the position to its end, atomically.
      *
-     * @param next the batch that follows, or null. Its transaction may be started, and the next call continues it.
+     * @param waiting consecutive batches. The later ones' transactions may be started, and later calls continue them.
      * @return false if the position is not where the batch begins, or the term has ended: nothing was written.
      * @throws SQLException if PostgreSQL failed or refused; whether the batch is written is unknown until
      *     {@link #load}.
      */
-    boolean write(final JournalBatch batch, final JournalBatch next, final long token) throws SQLException {
+    boolean write(final List<JournalBatch> waiting, final long token) throws SQLException {
         final long beganNs = System.nanoTime();
-        final boolean isWritten = batches.write(batch, next, token);
+        final boolean isWritten = batches.write(waiting, token);
         if (isWritten) {
-            trace.onCommitted(batch.orders, beganNs);
+            trace.onCommitted(waiting.get(0).orders, beganNs);
         }
         return isWritten;
     }

@@ -278,7 +278,7 @@ final class LedgerWriter implements Agent {
         layout.onBatch(batch);
         layout.poll();
         final long startNs = clock.nanoTime();
-        if (store.write(batch, exchange.peekNext(), term.token())) {
+        if (store.write(exchange.peekForWriting(), term.token())) {
             exchange.wrote(clock.nanoTime() - startNs);
             committed = batch.end();
             state = state.wrote(batch.rows(), batch.lastTimeNs());

@@ -16,8 +16,7 @@ public final class WriterPause {
     public static void begin(final Connection connection) throws SQLException {
         // Every batch updates this row.
         Sql.execute(connection, "SELECT FROM journal_position FOR UPDATE");
-        // A writer that is behind has already copied rows. It rolls them back, and then closes its second connection.
-        Sql.execute(
-                connection, "SELECT pg_advisory_xact_lock(?, ?)", LedgerStore.LOCK_CLASS, SecondConnection.MARK_KEY);
+        // A writer that is behind has already copied rows. It rolls them back, and then closes its extra connections.
+        Sql.execute(connection, "SELECT pg_advisory_xact_lock(?, ?)", LedgerStore.LOCK_CLASS, ExtraConnection.MARK_KEY);
     }
 }

@@ -29,17 +29,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that every event is stored exactly once while a ledger that is behind has two batches in flight. */
+/** Checks that every event is stored exactly once while a ledger that is behind has several batches in flight. */
 @Slow
 class LedgerOverlapTest {
     private static final int BATCH_ROWS = 30;
-    private static final int BACKLOG_EVENTS = 120;
+    private static final int BACKLOG_EVENTS = 160;
     private static final Set<WriteStep> STEPS = EnumSet.range(WriteStep.BEFORE_POSITION, WriteStep.AFTER_COMMIT);
 
-    /** Batches alternate, starting on the first connection, so this many overlaps precede a batch on each. */
+    /** The connections take batches in turn, starting with the first, so this many overlaps precede a batch on each. */
     private static final int ON_SECOND_CONNECTION = 1;
 
-    private static final int ON_FIRST_CONNECTION = 2;
+    private static final int ON_THIRD_CONNECTION = 2;
+    private static final int ON_FIRST_CONNECTION = 3;
 
     private static final String LOCKS =
             " FROM pg_locks WHERE database = (SELECT oid FROM pg_database WHERE datname = current_database())";
@@ -71,7 +72,7 @@ class LedgerOverlapTest {
     }
 
     @Test
-    void shouldWriteRandomTradingOnTwoConnectionsAndThenCloseTheSecond() throws SQLException {
+    void shouldWriteRandomTradingOnSeveralConnectionsAndThenCloseTheExtraOnes() throws SQLException {
         configure("default_transaction_isolation = 'repeatable read'");
         final RandomExchange exchange = new RandomExchange(5, EncodingVersions.LAST);
         exchange.run(400);
@@ -82,9 +83,42 @@ class LedgerOverlapTest {
 
             assertThat(overlaps.total).isPositive();
             assertThat(ledger.writer.state().reloads()).isZero();
-            await().until(() -> query("SELECT" + SESSION_WITH_KEY + SecondConnection.MARK_KEY)
+            await().until(() -> query("SELECT" + SESSION_WITH_KEY + ExtraConnection.MARK_KEY)
                     .isEmpty());
         }
+        assertExact();
+    }
+
+    @Test
+    void shouldWriteEverythingOnceWhenOnlyOneOfThreeConnectionsBreaks() throws SQLException {
+        enableCompactLayout();
+        try (StepwiseLedger ledger = ledger(overlaps)) {
+            for (final String age : List.of("ASC", "DESC")) {
+                for (final int overlapsBefore :
+                        List.of(ON_SECOND_CONNECTION, ON_THIRD_CONNECTION, ON_FIRST_CONNECTION)) {
+                    final Term term = start(ledger);
+                    overlaps.arm(WriteStep.AFTER_ORDERS, overlapsBefore, () -> endOneExtraConnection(age));
+                    stayBehindUntil(
+                            ledger,
+                            () -> overlaps.hasFired() && ledger.terms.current().orElse(null) != term);
+                }
+            }
+            catchUp(ledger);
+
+            assertThat(ledger.writer.state().reloads()).isZero();
+        }
+        assertExact();
+    }
+
+    @Test
+    void shouldKeepThreeBatchesInFlightWhileItIsBehind() throws SQLException {
+        enableCompactLayout();
+        try (StepwiseLedger ledger = ledger(overlaps)) {
+            start(ledger);
+            stayBehindUntil(ledger, () -> overlaps.mostInFlight >= 3 && overlaps.total > 10);
+            catchUp(ledger);
+        }
+        assertThat(overlaps.mostInFlight).isEqualTo(3);
         assertExact();
     }
 
@@ -114,10 +148,10 @@ class LedgerOverlapTest {
     }
 
     @Test
-    void shouldWriteEverythingOnceWhenEitherConnectionBreaksAtEachStep() throws SQLException {
+    void shouldWriteEverythingOnceWhenTheConnectionsBreakAtEachStep() throws SQLException {
         enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
-            for (final int key : List.of(LedgerStore.LOCK_KEY, SecondConnection.MARK_KEY)) {
+            for (final int key : List.of(LedgerStore.LOCK_KEY, ExtraConnection.MARK_KEY)) {
                 surviveAtEachStep(
                         ledger, () -> assertThat(query("SELECT pg_terminate_backend(pid)" + SESSION_WITH_KEY + key))
                                 .isNotEmpty());
@@ -208,7 +242,7 @@ class LedgerOverlapTest {
     }
 
     @Test
-    void shouldReplaceAPausedAdapterAndLetItCommitNeitherBatch() throws SQLException {
+    void shouldReplaceAPausedAdapterAndLetItCommitNoBatch() throws SQLException {
         enableCompactLayout();
         for (final WriteStep step :
                 List.of(WriteStep.BEFORE_POSITION, WriteStep.AFTER_ORDERS, WriteStep.BEFORE_COMMIT)) {
@@ -236,7 +270,7 @@ class LedgerOverlapTest {
     @Test
     void shouldEndTheSessionOfItsOwnSecondConnectionThatHasBroken() throws SQLException {
         final LedgerContext context = LedgerContexts.of(postgres, database);
-        try (SecondConnection broken = new SecondConnection(PostgresAccess.direct(context));
+        try (ExtraConnection broken = new ExtraConnection(PostgresAccess.direct(context));
                 StepwiseLedger ledger = new StepwiseLedger(context, journal, WriteStep.Listener.NONE)) {
             Sql.execute(broken.request(), "SELECT FROM ledger_term FOR SHARE");
 
@@ -343,6 +377,12 @@ class LedgerOverlapTest {
         assertExact();
     }
 
+    private void endOneExtraConnection(final String age) throws SQLException {
+        final String one = "SELECT pid FROM pg_stat_activity WHERE pid IN (SELECT pid" + SESSION_WITH_KEY
+                + ExtraConnection.MARK_KEY + ") ORDER BY backend_start " + age + " LIMIT 1";
+        assertThat(query("SELECT pg_terminate_backend((" + one + "))")).containsExactly("t");
+    }
+
     private void failOnSecondConnection(final StepwiseLedger ledger, final String table, final String failure)
             throws SQLException {
         final String check = """
@@ -354,7 +394,7 @@ class LedgerOverlapTest {
                   RETURN true;
                 END $$;
                 ALTER TABLE %s ADD CHECK (fail())""";
-        postgres.execute(database, check.formatted(SESSION_WITH_KEY + SecondConnection.MARK_KEY, failure, table));
+        postgres.execute(database, check.formatted(SESSION_WITH_KEY + ExtraConnection.MARK_KEY, failure, table));
         market.trade(20);
         catchUp(ledger);
         assertThat(query("SELECT last_value >= 2 FROM failures")).containsExactly("t");
@@ -427,6 +467,7 @@ class LedgerOverlapTest {
     private final class Overlaps implements WriteStep.Listener {
         private int total;
         private int inARow;
+        private int mostInFlight;
         private WriteStep previous;
         private WriteStep faultyStep;
         private int overlapsBefore;
@@ -453,7 +494,9 @@ class LedgerOverlapTest {
                 faultyStep = null;
                 fault.cause();
             } else if (step == WriteStep.BEFORE_COMMIT) {
-                final boolean overlaps = query(WRITERS_OF_ORDERS).size() == 2;
+                final int inFlight = query(WRITERS_OF_ORDERS).size();
+                mostInFlight = Math.max(mostInFlight, inFlight);
+                final boolean overlaps = inFlight > 1;
                 inARow = overlaps ? inARow + 1 : 0;
                 total += overlaps ? 1 : 0;
             }

@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection that the writer adds while it is behind. The writer can do without it, for example if PostgreSQL has
+ * A connection that the writer adds while it is behind. The writer can do without it, for example if PostgreSQL has
  * none to spare. Not thread safe, except for {@link #abort}.
  */
-final class SecondConnection implements AutoCloseable {
+final class ExtraConnection implements AutoCloseable {
     /** Second half of the key of an advisory lock that marks the session, so that others can await or end it. */
     static final int MARK_KEY = 2;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(SecondConnection.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(ExtraConnection.class);
 
     /** Connecting may take seconds to fail. After a failure, this many requests are declined without an attempt. */
     private static final int REQUESTS_TO_SKIP = 100;
@@ -36,7 +36,7 @@ final class SecondConnection implements AutoCloseable {
     private volatile Connection connection;
     private int requestsToSkip;
 
-    SecondConnection(final DataSource dataSource) {
+    ExtraConnection(final DataSource dataSource) {
         this.dataSource = dataSource;
     }
 
@@ -67,8 +67,12 @@ final class SecondConnection implements AutoCloseable {
         try {
             connection = dataSource.getConnection();
             Sql.execute(connection, REFUSE_TRIGGERS);
-            Sql.execute(connection, "SELECT pg_advisory_lock_shared(?, ?)", LedgerStore.LOCK_CLASS, MARK_KEY);
-            PostgresAccess.prepareForBatches(connection);
+            // A session that pauses the writer waits for the other marks, so waiting behind it would be a deadlock.
+            if (Sql.is(connection, "SELECT pg_try_advisory_lock_shared(?, ?)", LedgerStore.LOCK_CLASS, MARK_KEY)) {
+                PostgresAccess.prepareForBatches(connection);
+            } else {
+                close();
+            }
         } catch (final SQLException ex) {
             giveUp(ex.getMessage());
         }
@@ -76,7 +80,8 @@ final class SecondConnection implements AutoCloseable {
 
     private void giveUp(final String reason) {
         LOGGER.warn(
-                "event=ledger_second_connection message=\"writing one batch at a time, which is slower: {}\"", reason);
+                "event=ledger_second_connection message=\"writing fewer batches at a time, which is slower: {}\"",
+                reason);
         close();
         requestsToSkip = REQUESTS_TO_SKIP;
     }
