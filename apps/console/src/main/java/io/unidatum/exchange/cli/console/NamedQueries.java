@@ -6,12 +6,14 @@ import io.unidatum.exchange.gateway.ops.status.StatusRecords;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
+import io.unidatum.exchange.runtime.postgres.PartitionSearch;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +33,7 @@ final class NamedQueries {
     private static final String PERSONAL_COLUMN = "beneficiary";
 
     /** The rows of a page in {@code records.sql}, including the one that announces a further page. */
-    private static final String PAGE_ROWS = "51";
+    private static final int PAGE_ROWS = 51;
 
     private static final int TIMEOUT_MS = 5_000;
 
@@ -46,16 +48,10 @@ final class NamedQueries {
                 .forEach(found -> statements.put(
                         found.group(1),
                         new Statement(
-                                withFills(found.group(5)),
+                                found.group(5),
                                 found.group(2) != null,
                                 found.group(3) != null,
                                 found.group(4) != null)));
-    }
-
-    private static String withFills(final String sql) {
-        final AccountTrades trades = AccountTrades.of(":account").between("0", ":before");
-        return sql.replace("$made", trades.first(Role.MAKER, "trade_id", false, PAGE_ROWS))
-                .replace("$taken", trades.first(Role.TAKER, "trade_id", false, PAGE_ROWS));
     }
 
     private record Statement(String sql, boolean isPersonal, boolean needsPeople, boolean isPaged) {}
@@ -105,8 +101,32 @@ final class NamedQueries {
             throws SQLException {
         final Statement statement = statements.get(name);
         return statement.isPaged
-                ? PagingPlannerSettings.read(connection, () -> list(connection, statement.sql, values))
+                ? PagingPlannerSettings.read(connection, () -> page(connection, statement.sql, values))
                 : list(connection, statement.sql, values);
+    }
+
+    /** Runs a statement about an account's trades for a few partitions at a time, until its page is full. */
+    private static List<Map<String, Object>> page(
+            final Connection connection, final String sql, final Map<String, Object> values) throws SQLException {
+        if (!sql.contains("$made")) {
+            return list(connection, sql, values);
+        }
+        final long before = (Long) values.get("before");
+        final AccountTrades trades =
+                AccountTrades.of(List.of((Long) values.get("account"))).between(0, before);
+        final PartitionSearch search = new PartitionSearch(
+                        (query, handler) -> Sql.each(connection, query, handler), PartitionSearch.Table.TRADES)
+                .beforeId(before);
+        final List<Map<String, Object>> rows = new ArrayList<>();
+        trades.eachWindow(search, false, window -> {
+            final String limit = Integer.toString(PAGE_ROWS);
+            final String inWindow = sql.replace("$made", trades.in(window).first(Role.MAKER, "trade_id", false, limit))
+                    .replace("$taken", trades.first(Role.TAKER, "trade_id", false, limit))
+                    .replace("$window", window.condition("traded_at"));
+            rows.addAll(list(connection, inWindow, values));
+            return rows.size() < PAGE_ROWS;
+        });
+        return rows.subList(0, Math.min(rows.size(), PAGE_ROWS));
     }
 
     private static List<Map<String, Object>> list(

@@ -73,12 +73,12 @@ SELECT order_id AS id, created_at AS time, symbol, side, order_type AS type, sto
 FROM orders_decimal WHERE order_id = ANY (ARRAY(SELECT order_id FROM page)) ORDER BY order_id DESC;
 
 -- fills paged
--- NamedQueries puts in the ids of the account's last trades as maker and as taker.
+-- NamedQueries puts in the ids of the account's last trades as maker and as taker, and the partitions that hold them.
 SELECT trade_id AS id, traded_at AS time, symbol, CASE taker_side WHEN 'buy' THEN 'sell' ELSE 'buy' END AS side,
   price, quantity, notional, maker_fee AS fee, 'maker' AS role, maker_order_id AS order_id
-FROM trades_decimal WHERE trade_id = ANY (ARRAY$made)
+FROM trades_decimal WHERE trade_id = ANY (ARRAY$made)$window
 UNION ALL SELECT trade_id, traded_at, symbol, taker_side, price, quantity, notional, taker_fee, 'taker', taker_order_id
-FROM trades_decimal WHERE trade_id = ANY (ARRAY$taken)
+FROM trades_decimal WHERE trade_id = ANY (ARRAY$taken)$window
 ORDER BY id DESC LIMIT 51;
 
 -- archived

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.BusyLedger;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.LongLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +52,35 @@ class NamedQueriesCostTest {
             assertThat(new NamedQueries(() -> null).run(connection, "orders", values))
                     .extracting(row -> row.get("id"))
                     .containsExactlyElementsOf(Sql.list(connection, plain, row -> row.getString(1), before));
+        }
+    }
+
+    @Test
+    void shouldListEveryFillOfManyPartitions() throws SQLException {
+        final String plain =
+                "SELECT trade_id FROM trades WHERE maker_account = 1000 AND trade_id < ? ORDER BY 1 DESC LIMIT 51";
+        final NamedQueries queries = new NamedQueries(() -> null);
+        try (Connection connection = LongLedger.connect()) {
+            for (long before = 2_000; before > 0; before -= 45) {
+                final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", before);
+
+                assertThat(queries.run(connection, "fills", values))
+                        .extracting(row -> row.get("id"))
+                        .isNotEmpty()
+                        .containsExactlyElementsOf(Sql.list(connection, plain, row -> row.getString(1), before));
+            }
+        }
+    }
+
+    @Test
+    void shouldSearchOnlyTheNewestPartitionsForTheNewestFills() throws SQLException {
+        final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", Long.MAX_VALUE);
+        try (Connection connection = LongLedger.connect()) {
+            connection.setAutoCommit(false);
+
+            assertThat(new NamedQueries(() -> null).run(connection, "fills", values))
+                    .hasSize(51);
+            assertThat(LongLedger.lockedPartitions(connection)).isNotEmpty().hasSizeLessThanOrEqualTo(5);
         }
     }
 }

@@ -5,10 +5,13 @@ import io.unidatum.exchange.gateway.core.history.FillRows;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
+import io.unidatum.exchange.runtime.postgres.PartitionRange;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -56,16 +59,12 @@ record OrderSteps(List<OrderStep> steps, long until) {
               WHERE m.order_id > g.order_id AND m.last_sequence > after
               ORDER BY sequence LIMIT page) c""";
 
-    /** Selects each kind of step separately, so that each uses an index. {@link #step} reads the rows. */
+    /** Selects each kind of step except fills separately, so that each uses an index. {@link #step} reads the rows. */
     private static final String STEPS = """
             SELECT a.account_id, s.* FROM unnest(?) AS a (account_id) CROSS JOIN LATERAL (
               (SELECT 1 AS kind, accepted_sequence AS sequence, order_id, created_at AS time, 0::bigint AS trade_id,
                   0::bigint AS price, 0::bigint AS quantity, 0::bigint AS notional, 0::bigint AS fee, false AS flag
                 FROM orders WHERE order_id = ANY (ARRAY($accepted)))
-              UNION ALL
-              $made
-              UNION ALL
-              $taken
               UNION ALL
               (SELECT 4, sequence, order_id, amended_at, 0, new_price, new_quantity, coalesce(new_stop_price, 0), 0,
                   priority_kept
@@ -84,8 +83,19 @@ record OrderSteps(List<OrderStep> steps, long until) {
             .replace("$changed", STATUS_CHANGES)
             .replace("$spread", Integer.toString(OrderRows.GROUP_SPREAD));
 
+    /** Selects fills, with the columns of {@link #STEPS}. */
+    private static final String FILLS = """
+            SELECT a.account_id, s.* FROM unnest(?) AS a (account_id) CROSS JOIN LATERAL (%s UNION ALL %s)
+              s (kind, sequence, order_id, time, trade_id, price, quantity, notional, fee, flag)""";
+
     private static final String FILL_COLUMNS =
             "%s, sequence, $role_order_id, traded_at, trade_id, price, quantity, notional, $role_fee, kind = 2";
+
+    /**
+     * A statement's cost grows with its accounts' markets, and must stay below the timeout. The statements need no
+     * common snapshot, because the ledger has already stored all events that are wanted.
+     */
+    private static final int ACCOUNTS_PER_STATEMENT = 10;
 
     private static final int ACCEPTED = 1;
     private static final int MAKER = 2;
@@ -101,36 +111,46 @@ record OrderSteps(List<OrderStep> steps, long until) {
             final long until,
             final int limit)
             throws SQLException {
-        final List<OrderStep> found = new ArrayList<>();
-        long complete = until;
-        final AccountTrades trades = AccountTrades.of("a.account_id")
-                .between(from.firstTrade(), Long.MAX_VALUE)
-                .in(FillRows.partitionsFrom(connection, from.firstTrade()));
-        final String page = Integer.toString(limit);
-        final String sql = STEPS.replace("$made", trades.first(Role.MAKER, FILL_COLUMNS.formatted(MAKER), true, page))
-                .replace("$taken", trades.first(Role.TAKER, FILL_COLUMNS.formatted(TAKER), true, page));
-        final BoundQuery query = new BoundQuery(connection, sql)
-                .with(connection.createArrayOf("bigint", accounts.toArray()), from.firstOrder(), limit);
-        for (int kind = AMENDED; kind <= STATUS_CHANGED; kind++) {
-            query.with(from.after(), limit);
-        }
-        final Map<String, LongSummaryStatistics> sequences = new HashMap<>();
-        query.each(rows -> {
-            final OrderStep step = step(rows);
-            found.add(step);
-            sequences
-                    .computeIfAbsent(
-                            rows.getLong("account_id") + "/" + rows.getInt("kind"), key -> new LongSummaryStatistics())
-                    .accept(step.sequence());
-        });
-        for (final LongSummaryStatistics one : sequences.values()) {
-            if (one.getCount() == limit) {
-                complete = Math.min(complete, one.getMax());
+        final List<Array> owners = inStatements(connection, accounts);
+        final Found found = new Found(limit);
+        for (final Array some : owners) {
+            final BoundQuery query = new BoundQuery(connection, STEPS).with(some, from.firstOrder(), limit);
+            for (int kind = AMENDED; kind <= STATUS_CHANGED; kind++) {
+                query.with(from.after(), limit);
             }
+            query.each(found::add);
         }
-        final long end = complete;
-        found.removeIf(step -> step.sequence() > end || step.sequence() <= from.after());
-        return new OrderSteps(found, end);
+        AccountTrades.of(accounts).eachWindow(FillRows.partitionsFrom(connection, from.firstTrade()), true, window -> {
+            final String sql = fills(from.firstTrade(), window, limit);
+            for (final Array some : owners) {
+                new BoundQuery(connection, sql).with(some).each(found::add);
+            }
+            // The fills of later windows have higher sequences.
+            return found.lastFill < found.completeUntil(until);
+        });
+        final long end = found.completeUntil(until);
+        found.steps.removeIf(step -> step.sequence() > end || step.sequence() <= from.after());
+        return new OrderSteps(found.steps, end);
+    }
+
+    private static List<Array> inStatements(final Connection connection, final Set<Long> accounts) throws SQLException {
+        final Long[] owners = accounts.toArray(Long[]::new);
+        final List<Array> parts = new ArrayList<>();
+        for (int first = 0; first < owners.length; first += ACCOUNTS_PER_STATEMENT) {
+            final int end = Math.min(first + ACCOUNTS_PER_STATEMENT, owners.length);
+            parts.add(connection.createArrayOf("bigint", Arrays.copyOfRange(owners, first, end)));
+        }
+        return parts;
+    }
+
+    private static String fills(final long firstTrade, final PartitionRange window, final int limit) {
+        final AccountTrades trades = AccountTrades.of("a.account_id")
+                .between(firstTrade, Long.MAX_VALUE)
+                .in(window);
+        final String page = Integer.toString(limit);
+        return FILLS.formatted(
+                trades.first(Role.MAKER, FILL_COLUMNS.formatted(MAKER), true, page),
+                trades.first(Role.TAKER, FILL_COLUMNS.formatted(TAKER), true, page));
     }
 
     /** Returns the cursor of the next page. */
@@ -176,5 +196,37 @@ record OrderSteps(List<OrderStep> steps, long until) {
                 rows.getBoolean("flag") ? new OrderStep.Triggered(header) : new OrderStep.Ended(header);
             default -> throw new IllegalStateException("unknown kind of step: " + kind);
         };
+    }
+
+    /** The steps that have been read for a page. */
+    private static final class Found {
+        private final List<OrderStep> steps = new ArrayList<>();
+        private final Map<String, LongSummaryStatistics> sequencesByAccountAndKind = new HashMap<>();
+        private final int limit;
+        private long lastFill;
+
+        Found(final int limit) {
+            this.limit = limit;
+        }
+
+        void add(final ResultSet row) throws SQLException {
+            final OrderStep step = step(row);
+            steps.add(step);
+            sequencesByAccountAndKind
+                    .computeIfAbsent(
+                            row.getLong("account_id") + "/" + row.getInt("kind"), same -> new LongSummaryStatistics())
+                    .accept(step.sequence());
+            if (step instanceof OrderStep.Filled) {
+                lastFill = Math.max(lastFill, step.sequence());
+            }
+        }
+
+        /** A kind that has reached the limit may have further steps, so the page must end with its last one. */
+        long completeUntil(final long until) {
+            return sequencesByAccountAndKind.values().stream()
+                    .filter(sequences -> sequences.getCount() >= limit)
+                    .mapToLong(LongSummaryStatistics::getMax)
+                    .reduce(until, Math::min);
+        }
     }
 }

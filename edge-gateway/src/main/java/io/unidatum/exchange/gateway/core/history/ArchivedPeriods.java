@@ -16,13 +16,25 @@ import java.util.stream.Stream;
 public final class ArchivedPeriods {
     static final ArchivedPeriods NONE = new ArchivedPeriods(List.of());
 
+    private static final String IS_ARCHIVED = "state IN ('archived', 'restoring')";
+
+    /** The times are numbers, because a year of days would take longer to parse than a page of orders. */
     private static final String PERIODS = """
             SELECT * FROM (
-              SELECT *, lag(last_sequence) OVER earlier AS after_sequence,
-                lag(last_order_id) OVER earlier AS after_order_id, lag(last_trade_id) OVER earlier AS after_trade_id
+              SELECT date_part('epoch', from_time)::bigint * 1000000000 AS from_ns,
+                date_part('epoch', to_time)::bigint * 1000000000 AS to_ns, last_sequence, last_order_id, last_trade_id,
+                lag(last_sequence) OVER earlier AS after_sequence,
+                lag(last_order_id) OVER earlier AS after_order_id, lag(last_trade_id) OVER earlier AS after_trade_id,
+                (%s OR period_id <@ ?::int4multirange)
+                  AND to_time > coalesce((SELECT created_at FROM accounts WHERE account_id = ?), '-infinity') AS wanted
               FROM archive_periods WINDOW earlier AS (ORDER BY to_time)) p
-            WHERE state IN ('archived', 'restoring')
-              AND to_time > coalesce((SELECT created_at FROM accounts WHERE account_id = ?), '-infinity')""";
+            WHERE wanted""".formatted(IS_ARCHIVED);
+
+    private static final String NO_IDS = "{}";
+
+    private static final String IDS =
+            "SELECT coalesce(range_agg(int4range(period_id, period_id + 1)), '{}')::text FROM archive_periods WHERE "
+                    + IS_ARCHIVED;
 
     private final List<Period> periods;
 
@@ -32,8 +44,8 @@ public final class ArchivedPeriods {
 
     /** A range of ids that excludes its lower bound. */
     private record Ids(long after, long last) {
-        static Ids read(final ResultSet row, final String id) throws SQLException {
-            return new Ids(row.getLong("after_" + id), row.getLong("last_" + id));
+        static Ids read(final ResultSet row, final String after, final String last) throws SQLException {
+            return new Ids(row.getLong(after), row.getLong(last));
         }
     }
 
@@ -47,18 +59,31 @@ public final class ArchivedPeriods {
 
     /** Reads the archived periods that end after the account was created. Account 0 selects all periods. */
     public static ArchivedPeriods read(final Connection connection, final long account) throws SQLException {
+        return read(connection, account, NO_IDS);
+    }
+
+    /** Returns the ids of the periods that are archived now, in the form that {@link #read} takes them. */
+    static String ids(final Connection connection) throws SQLException {
+        return LedgerSchema.hasArchive(connection)
+                ? new BoundQuery(connection, IDS).first(row -> row.getString(1), NO_IDS)
+                : NO_IDS;
+    }
+
+    /** Also includes the periods with some {@linkplain #ids ids}, which may have been restored since. */
+    static ArchivedPeriods read(final Connection connection, final long account, final String earlierIds)
+            throws SQLException {
         if (!LedgerSchema.hasArchive(connection)) {
             return NONE;
         }
         return new ArchivedPeriods(new BoundQuery(connection, PERIODS)
-                .with(account)
+                .with(earlierIds, account)
                 .list(row -> new Period(
-                        OrderRows.epochNs(row, "from_time"),
-                        OrderRows.epochNs(row, "to_time"),
+                        row.getLong("from_ns"),
+                        row.getLong("to_ns"),
                         Map.of(
-                                TimedTable.LEDGER_ENTRIES, Ids.read(row, "sequence"),
-                                TimedTable.ORDERS, Ids.read(row, "order_id"),
-                                TimedTable.TRADES, Ids.read(row, "trade_id")))));
+                                TimedTable.LEDGER_ENTRIES, Ids.read(row, "after_sequence", "last_sequence"),
+                                TimedTable.ORDERS, Ids.read(row, "after_order_id", "last_order_id"),
+                                TimedTable.TRADES, Ids.read(row, "after_trade_id", "last_trade_id")))));
     }
 
     /** Returns the sequence of the last archived event, or 0 if nothing is archived. */

@@ -64,6 +64,9 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
 
     /** Reads the first trades in which an account is the maker, and the first in which one is the taker. */
     private List<Trade> asParty(final Window window) throws SQLException {
+        if (!window.hasTradesOf(connection, accounts)) {
+            return List.of();
+        }
         final AccountTrades trades = window.tradesOf(accounts).from("booked_trades");
         if (asset != null) {
             trades.inMarkets(marketsOf(connection, asset));

@@ -5,7 +5,7 @@ import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
-import io.unidatum.exchange.runtime.postgres.PartitionRange;
+import io.unidatum.exchange.runtime.postgres.PartitionSearch;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import java.sql.Array;
@@ -52,6 +52,9 @@ public final class FillRows {
     private static List<Fill> inAllMarkets(
             final Connection connection, final List<Long> accounts, final Window window, final int count)
             throws SQLException {
+        if (!window.hasTradesOf(connection, accounts)) {
+            return List.of();
+        }
         final AccountTrades trades = window.tradesOf(accounts);
         final boolean oldestFirst = window.span().oldestFirst();
         final String limit = Integer.toString(count);
@@ -110,10 +113,8 @@ public final class FillRows {
     }
 
     /** Finds the partitions that hold the trades from an id on. */
-    public static PartitionRange partitionsFrom(final Connection connection, final long tradeId) throws SQLException {
-        return TimedTable.TRADES
-                .partitions(connection, Span.newest(0).startingAt(tradeId))
-                .whole();
+    public static PartitionSearch partitionsFrom(final Connection connection, final long tradeId) throws SQLException {
+        return TimedTable.TRADES.partitions(connection, Span.newest(0).startingAt(tradeId));
     }
 
     /** Reads the maker or taker side of a trade from a row with {@link #COLUMNS}. */

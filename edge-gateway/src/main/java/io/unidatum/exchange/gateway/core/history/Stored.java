@@ -30,8 +30,8 @@ public record Stored<T>(T value, ArchivedPeriods archived) {
      */
     static <T> Stored<T> read(final Connection connection, final long account, final History.SqlQuery<T> query)
             throws SQLException {
-        final ArchivedPeriods before = ArchivedPeriods.read(connection, account);
+        final String before = ArchivedPeriods.ids(connection);
         final T value = query.run(connection);
-        return new Stored<>(value, before.and(ArchivedPeriods.read(connection, account)));
+        return new Stored<>(value, ArchivedPeriods.read(connection, account, before));
     }
 }

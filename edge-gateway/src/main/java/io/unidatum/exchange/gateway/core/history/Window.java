@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.core.history;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.PartitionRange;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +39,12 @@ record Window(Span span, PartitionRange partitions) {
             }
         }
         return rows;
+    }
+
+    /** Whether the accounts have traded in these partitions. Most accounts have not in most windows. */
+    boolean hasTradesOf(final Connection connection, final Collection<Long> accounts) throws SQLException {
+        return new BoundQuery(connection, "SELECT " + tradesOf(accounts).mayExist())
+                .first(row -> row.getBoolean(1), true);
     }
 
     /** Selects the accounts' trades in this window, whose ids must be trade ids. */

@@ -106,14 +106,7 @@ final class UndeliveredEvents {
             if (firstTrade == 0) {
                 firstTrade = StoredChanges.firstIdAfter(connection, "trades", "trade_id", "sequence", after);
             }
-            final AccountTrades trades = AccountTrades.of(List.of(account))
-                    .between(firstTrade, Long.MAX_VALUE)
-                    .in(FillRows.partitionsFrom(connection, firstTrade))
-                    .where(" AND 2 * sequence + ('$role' = 'taker')::int > " + webhook.position());
-            for (final Role role : Role.values()) {
-                final String page = trades.first(role, FillRows.COLUMNS_WITH_ROLE, true, Integer.toString(PAGE));
-                found.addAll(Sql.list(connection, FILLS.formatted(page), UndeliveredEvents::fill));
-            }
+            found.addAll(fills(connection, webhook, firstTrade));
             firstTrade = found.stream()
                     .filter(fill -> fill.sequence() <= written)
                     .mapToLong(Event::tradeId)
@@ -138,6 +131,24 @@ final class UndeliveredEvents {
                 .toList();
         return new Page(
                 events, events.isEmpty() ? AccountChange.positionAfter(written) : webhook.position(), firstTrade);
+    }
+
+    /** Reads at least the first page of fills after the webhook's position, in no order. */
+    private static List<Event> fills(final Connection connection, final Webhook webhook, final long firstTrade)
+            throws SQLException {
+        final List<Event> fills = new ArrayList<>();
+        final AccountTrades trades = AccountTrades.of(List.of(webhook.account()))
+                .between(firstTrade, Long.MAX_VALUE)
+                .where(" AND 2 * sequence + ('$role' = 'taker')::int > " + webhook.position());
+        trades.eachWindow(FillRows.partitionsFrom(connection, firstTrade), true, window -> {
+            for (final Role role : Role.values()) {
+                final String page =
+                        trades.in(window).first(role, FillRows.COLUMNS_WITH_ROLE, true, Integer.toString(PAGE));
+                fills.addAll(Sql.list(connection, FILLS.formatted(page), UndeliveredEvents::fill));
+            }
+            return fills.size() < PAGE;
+        });
+        return fills;
     }
 
     private static Event fill(final ResultSet row) throws SQLException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.BusyLedger;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
+import io.unidatum.exchange.fixtures.postgres.LongLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a replay for a busy account reads one page at a time, wherever it starts. */
 @Slow
@@ -77,6 +80,43 @@ class ReplayCostTest {
             assertThat(expected).hasSizeGreaterThan(2_000);
             assertThat(found.stream().sorted().toList())
                     .isEqualTo(expected.stream().sorted().toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 100, 5_000})
+    void shouldReadEveryStepOnceAcrossManyPartitions(final int limit) throws SQLException {
+        try (Connection connection = LongLedger.connect()) {
+            final long until = Sql.number(connection, "SELECT max(sequence) FROM trades");
+            final List<String> expected = Sql.list(connection, PLAIN_STEPS, ReplayCostTest::text, 0, until);
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
+
+            final List<String> found = new ArrayList<>();
+            StoredChanges.Cursor cursor = new StoredChanges.Cursor(0, 1, 1);
+            while (cursor.after() < until) {
+                final OrderSteps page = OrderSteps.read(connection, BUSY, cursor, until, limit);
+                page.steps().forEach(step -> found.add(text(step.sequence(), step.orderId(), step.timeNs())));
+                cursor = page.next(cursor);
+            }
+
+            assertThat(expected).hasSizeGreaterThan(500);
+            assertThat(found.stream().sorted().toList())
+                    .isEqualTo(expected.stream().sorted().toList());
+        }
+    }
+
+    @Test
+    void shouldSearchOnlyTheFirstPartitionsForTheFillsOfTheFirstPage() throws SQLException {
+        try (Connection connection = LongLedger.connect()) {
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
+            connection.setAutoCommit(false);
+
+            assertThat(OrderSteps.read(connection, BUSY, new StoredChanges.Cursor(0, 0, 0), Long.MAX_VALUE, 5)
+                            .steps())
+                    .hasAtLeastOneElementOfType(OrderStep.Filled.class);
+            assertThat(LongLedger.lockedPartitions(connection))
+                    .filteredOn(name -> name.startsWith("trades"))
+                    .containsExactly("trades_2024_01_01");
         }
     }
 

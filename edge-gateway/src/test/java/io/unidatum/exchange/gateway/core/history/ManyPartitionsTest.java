@@ -3,9 +3,8 @@ package io.unidatum.exchange.gateway.core.history;
 import static io.unidatum.exchange.fixtures.postgres.GeneratedLedger.BUSY_ACCOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.fixtures.postgres.CompactLedger;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
-import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.LongLedger;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
@@ -30,32 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Pages through two years of partitions, some of which are empty, and compares the pages with plain queries. */
 @Slow
 class ManyPartitionsTest {
-    private static final int MONTHS = 24;
     private static final int RANDOM_SPANS = 30;
     private static final List<Long> BUSY = List.of(BUSY_ACCOUNT);
     private static final OrderRows ORDER_ROWS = new OrderRows(new InstrumentDirectory());
-
-    /** Empties five months in a row, which is more than a probe reads, and one month by itself. */
-    private static final String QUIET_MONTHS = """
-            SET session_replication_role = replica;
-            CREATE TEMPORARY TABLE quiet AS
-            SELECT '{[2024-09-01Z,2025-02-01Z), [2025-06-01Z,2025-07-01Z)}'::tstzmultirange AS times;
-            DELETE FROM orders WHERE created_at <@ (TABLE quiet);
-            DELETE FROM trades WHERE traded_at <@ (TABLE quiet);
-            DELETE FROM ledger_entries WHERE booked_at <@ (TABLE quiet)""";
-
-    private static final TestPostgres.Preparation TWO_YEARS = (postgres, database) -> {
-        new GeneratedLedger(postgres.connections(database), 2).addMonths(MONTHS, 80);
-        postgres.execute(database, QUIET_MONTHS);
-        try (Connection connection = postgres.connect(database)) {
-            CompactLedger.rewriteFrom(connection, GeneratedLedger.startOf(4).plus(Duration.ofDays(14)));
-            Sql.execute(connection, "DROP INDEX trades_maker_account, trades_taker_account");
-        }
-    };
-
-    private static final String LOCKED_PARTITIONS = """
-            SELECT name FROM partitions JOIN pg_locks ON relation = to_regclass(name)
-            WHERE pid = pg_backend_pid()""";
 
     private Connection connection;
 
@@ -76,8 +52,7 @@ class ManyPartitionsTest {
 
     @BeforeEach
     void connect() throws SQLException {
-        final TestPostgres postgres = TestPostgres.shared();
-        connection = postgres.connect(postgres.createDatabase(TWO_YEARS));
+        connection = LongLedger.connect();
         Sql.execute(connection, PagingPlannerSettings.SETTINGS);
     }
 
@@ -124,9 +99,7 @@ class ManyPartitionsTest {
         connection.setAutoCommit(false);
 
         assertThat(page(kind, Span.newest(1))).hasSizeGreaterThan(1);
-        assertThat(Sql.list(connection, LOCKED_PARTITIONS, row -> row.getString(1)))
-                .isNotEmpty()
-                .allMatch(name -> name.endsWith("_2025_12_01"));
+        assertThat(LongLedger.lockedPartitions(connection)).isNotEmpty().allMatch(name -> name.endsWith("_2025_12_01"));
     }
 
     private List<Long> page(final Kind kind, final Span span) throws SQLException {
@@ -162,7 +135,7 @@ class ManyPartitionsTest {
     /** Half of the days are the first of a month, at which a partition begins. */
     private static long randomDayNs(final Random random) {
         final Duration intoMonth = Duration.ofDays(random.nextBoolean() ? 0 : random.nextInt(28));
-        return TimeUnit.SECONDS.toNanos(GeneratedLedger.startOf(random.nextInt(MONTHS + 1))
+        return TimeUnit.SECONDS.toNanos(GeneratedLedger.startOf(random.nextInt(LongLedger.MONTHS + 1))
                 .plus(intoMonth)
                 .getEpochSecond());
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.runtime.postgres;
 
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,11 @@ public final class AccountTrades {
               CROSS JOIN LATERAL (SELECT $columns %s LIMIT $limit) t
             ORDER BY trade_id $way LIMIT $limit""".formatted(IN_RANGE, OF_MARKET.formatted("p.low", "p.high"));
 
+    private static final String ANY = """
+            (SELECT FROM unnest($accounts) AS m (account) CROSS JOIN LATERAL (
+              SELECT FROM trades WHERE $role_account = m.account$partitions
+              ORDER BY instrument_id, trade_id NULLS FIRST LIMIT 1) t)""";
+
     private static final String HEAD = "(SELECT trade_id " + IN_RANGE + " LIMIT 1)";
 
     private final String accounts;
@@ -73,6 +79,13 @@ public final class AccountTrades {
         Role(final String prefix) {
             this.prefix = prefix;
         }
+    }
+
+    /** Reads the trades in a few partitions. */
+    @FunctionalInterface
+    public interface WindowReader {
+        /** Returns whether the caller needs further trades. */
+        boolean read(PartitionRange window) throws SQLException;
     }
 
     private AccountTrades(final String accounts) {
@@ -128,6 +141,27 @@ public final class AccountTrades {
         return this;
     }
 
+    /**
+     * Returns a condition that is false if the accounts have no trade at all in the partitions. It takes far less time
+     * to plan than the other queries.
+     */
+    public String mayExist() {
+        return "(EXISTS " + filledIn(ANY, Role.MAKER, true) + " OR EXISTS " + filledIn(ANY, Role.TAKER, true) + ")";
+    }
+
+    /**
+     * Offers a reader each window of a search in which the accounts have traded, until the reader has enough. A single
+     * query of all partitions would cost the number of markets times the number of partitions.
+     */
+    public void eachWindow(final PartitionSearch search, final boolean oldestFirst, final WindowReader reader)
+            throws SQLException {
+        for (final PartitionRange window : search.windows(oldestFirst)) {
+            if (search.holds(new AccountTrades(accounts).in(window).mayExist()) && !reader.read(window)) {
+                return;
+            }
+        }
+    }
+
     /** Returns a query in parentheses for all the trades, in no order. The columns may contain {@code $role}. */
     public String all(final Role role, final String columns) {
         return query(ALL.replace("$columns", columns), role, true);
@@ -154,8 +188,11 @@ public final class AccountTrades {
     }
 
     private String query(final String select, final Role role, final boolean oldestFirst) {
-        return ("(" + MARKETS + select + ")")
-                .replace("$way", oldestFirst ? "ASC" : "DESC")
+        return filledIn("(" + MARKETS + select + ")", role, oldestFirst);
+    }
+
+    private String filledIn(final String template, final Role role, final boolean oldestFirst) {
+        return template.replace("$way", oldestFirst ? "ASC" : "DESC")
                 .replace("$order", oldestFirst ? "NULLS FIRST" : "DESC NULLS LAST")
                 .replace("$accounts", accounts)
                 .replace("$source", source)

@@ -21,12 +21,17 @@ public final class PartitionSearch {
     /** The number of partitions in which a probe looks for a row, because a quiet day leaves its partition empty. */
     private static final int PROBED_PARTITIONS = 4;
 
-    /** Partitions that the ledger has not reached are left out, so that only the newest range can still gain rows. */
+    /**
+     * Lists the partitions that the ledger has reached, and those ahead of it that have any data. Unlike a query of a
+     * partition, {@code pg_relation_size} releases its lock at once.
+     */
     private static final String PARTITIONS = """
             SELECT greatest(date_part('epoch', from_time), 0)::bigint * 1000000000,
-              date_part('epoch', to_time)::bigint * 1000000000
-            FROM partitions WHERE table_name IN (%s)
-              AND from_time <= (SELECT journal_time FROM journal_position WHERE consumer = 'ledger')
+              date_part('epoch', to_time)::bigint * 1000000000, is_reached
+            FROM (
+              SELECT *, from_time <= (SELECT journal_time FROM journal_position WHERE consumer = 'ledger') AS is_reached
+              FROM partitions WHERE table_name IN (%s)) p
+            WHERE CASE WHEN is_reached THEN true ELSE pg_relation_size(to_regclass(name)) > 0 END
             ORDER BY from_time""";
 
     private final Queries queries;
@@ -62,24 +67,26 @@ public final class PartitionSearch {
         void each(String sql, Sql.RowConsumer rows) throws SQLException;
     }
 
-    /** Begins with all partitions of a table. */
+    /** Begins with all partitions that hold rows which the ledger has committed by now. */
     public PartitionSearch(final Queries queries, final Table table) throws SQLException {
         this.queries = queries;
         this.table = table;
-        final List<PartitionRange> partitions = new ArrayList<>();
-        queries.each(
-                PARTITIONS.formatted(table.planNames),
-                row -> partitions.add(new PartitionRange(row.getLong(1), row.getLong(2))));
+        final List<PartitionRange> reached = new ArrayList<>();
+        final List<PartitionRange> ahead = new ArrayList<>();
+        queries.each(PARTITIONS.formatted(table.planNames), row -> (row.getBoolean(3) ? reached : ahead)
+                .add(new PartitionRange(row.getLong(1), row.getLong(2))));
         bounds.add(0L);
         long endNs = 0;
-        for (final PartitionRange partition : partitions) {
+        for (final PartitionRange partition : reached) {
             // Two tables may be divided differently. A bound must not lie within a partition of either.
             if (endNs > 0 && partition.fromNs() >= endNs) {
                 bounds.add(partition.fromNs());
             }
             endNs = Math.max(endNs, partition.beforeNs());
         }
-        bounds.add(Long.MAX_VALUE);
+        // Partitions ahead of the ledger get no bound of their own. Otherwise, a commit between two windows could add
+        // rows to both, and a page would have the later rows without the earlier ones.
+        bounds.add(endNs > 0 && ahead.isEmpty() ? endNs : Long.MAX_VALUE);
     }
 
     /** Keeps the partitions that overlap a half-open range of time. At least one partition always remains. */
@@ -140,6 +147,13 @@ public final class PartitionSearch {
             done = next;
         }
         return windows;
+    }
+
+    /** Evaluates a condition with the search's queries. */
+    boolean holds(final String condition) throws SQLException {
+        final List<Boolean> results = new ArrayList<>();
+        queries.each("SELECT " + condition, row -> results.add(row.getBoolean(1)));
+        return results.get(0);
     }
 
     /** Returns the lowest id from a partition on, if that partition or one shortly after it has a row. */
