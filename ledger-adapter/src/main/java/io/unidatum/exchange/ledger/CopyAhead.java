@@ -26,7 +26,6 @@ final class CopyAhead {
     final JournalBatch batch;
     final Connection connection;
     private final int timeoutS;
-    private final CompletableFuture<Void> ordersCopied;
     private final CompletableFuture<Void> copied;
 
     @FunctionalInterface
@@ -36,8 +35,7 @@ final class CopyAhead {
 
     /**
      * Starts a copy. Its trades wait for those of the previous batch, because the block range indexes of trades need
-     * the rows in order on disk. Its orders wait for the previous orders, because ascending ids fill the
-     * primary key's pages fully and with less work.
+     * the rows in order on disk. Orders have no such index, and are copied in parallel.
      *
      * @param connection a connection without an open transaction.
      * @param previous the copy of the previous batch; null if that batch has committed.
@@ -53,17 +51,15 @@ final class CopyAhead {
         this.batch = batch;
         this.connection = connection;
         this.timeoutS = timeoutS;
-        ordersCopied = after(previous == null ? null : previous.ordersCopied)
-                .thenRunAsync(
-                        unchecked(() -> {
-                            Sql.execute(connection, BEGIN);
-                            batch.orders.writeNew(connection, layout);
-                        }),
-                        threads);
-        copied = ordersCopied.runAfterBothAsync(
-                after(previous == null ? null : previous.copied),
-                unchecked(() -> batch.writeTrades(connection)),
+        final CompletableFuture<Void> orders = CompletableFuture.runAsync(
+                unchecked(() -> {
+                    Sql.execute(connection, BEGIN);
+                    batch.orders.writeNew(connection, layout);
+                }),
                 threads);
+        // The previous copy reports its own failure, because a failure is judged by the state of its connection.
+        final CompletableFuture<Void> turn = previous == null ? orders : previous.copied.exceptionally(failure -> null);
+        copied = orders.runAfterBothAsync(turn, unchecked(() -> batch.writeTrades(connection)), threads);
     }
 
     /** Waits until the rows are copied, and throws the copy's failure. */
@@ -101,11 +97,6 @@ final class CopyAhead {
             }
         }
         connection.rollback();
-    }
-
-    /** The previous copy reports its own failure, because a failure is judged by the state of its connection. */
-    private static CompletableFuture<Void> after(final CompletableFuture<Void> previous) {
-        return previous == null ? CompletableFuture.completedFuture(null) : previous.exceptionally(failure -> null);
     }
 
     private static Runnable unchecked(final Step step) {
