@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
@@ -51,8 +51,8 @@ class FilesForOtherProgramsTest {
         rules.findParents("id").stream()
                 .filter(parent -> parent.get("id").isTextual())
                 .forEach(parent -> ((ObjectNode) parent).remove("id"));
-        final JsonSchema validator =
-                JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V201909).getSchema(rules);
+        final Schema validator = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2019_09)
+                .getSchema(rules);
 
         assertThat(validator.validate(mapper.readTree("{\"services\": {\"redis\": {\"imaeg\": \"redis\"}}}")))
                 .hasSize(1);
