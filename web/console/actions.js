@@ -200,7 +200,7 @@ async function open(action, given, options) {
       tell(outcome(result, waiting));
     };
     const confirm = form(second ? 'Request approval' : 'Confirm', perform, hint('Nothing has been done yet. The effect will be:'), ...effectOf(effect.split('\n')[0]),
-      ...importReview(preview, owners, stated, restate), facts('sums', [['Reason', wish.reason], second && ['Needs a second person', second]]),
+      ...importReview(preview, owners, stated, restate, wish.values.ASSET), facts('sums', [['Reason', wish.reason], second && ['Needs a second person', second]]),
       h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
     confirm.querySelector('.submit').disabled = preview.stops.length > 0;
     content.replaceChildren(confirm);

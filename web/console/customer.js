@@ -9,7 +9,7 @@ import { accountActions } from './customers.js';
 import { firm } from './firm.js';
 import { SLOW_MS, live, refresh } from './live.js';
 import { endings } from './money.js';
-import { accountLink, amount, button, capital, copyable, facts, hint, label, menu, section, table, timeOf } from './table.js';
+import { accountLink, amount, button, capital, copyable, facts, figure, hint, label, menu, section, table, timeOf } from './table.js';
 import { requests, verdicts } from './waiting.js';
 
 const PAGE = 50;
@@ -39,9 +39,9 @@ const marked = (id, sought) => (id === sought ? h('mark', {}, id) : id);
 
 const money = (account, sought) => [
   section(['Balances', button(offer('Book a deposit', 'deposit', { ACCOUNT: account }))], now(account, ({ balances }) => table('Balances', ['Asset', '#Available', '#Held', ''],
-    balances.map((row) => [row.asset, amount(row.available), amount(row.held), menu(`balance ${row.asset}`, offer('Correct', 'adjust', { ACCOUNT: account, ASSET: row.asset }))])))),
+    balances.map((row) => [row.asset, figure(row.available, row.asset), figure(row.held, row.asset), menu(`balance ${row.asset}`, offer('Correct', 'adjust', { ACCOUNT: account, ASSET: row.asset }))])))),
   section('Withdrawals', paged(account, 'withdrawals', (rows) => table('Withdrawals', ['Number', 'Requested', '#Amount', '#Fee', 'State', 'Address and transaction', ''], rows.map((row) => [
-    marked(row.id, sought), timeOf(row.time), amount(row.amount, row.asset), amount(row.fee), [label(row.state), row.reason && hint(row.reason)], [copyable(row.beneficiary), copyable(row.address), copyable(row.transaction)],
+    marked(row.id, sought), timeOf(row.time), amount(row.amount, row.asset), figure(row.fee, row.asset), [label(row.state), row.reason && hint(row.reason)], [copyable(row.beneficiary), copyable(row.address), copyable(row.transaction)],
     row.state === 'held' && menu(`withdrawal ${row.id}`, ...endings(row))])), sought)),
   section('Deposits', lists(account, 'arriving', ({ arriving }) => arriving.length > 0 && table('Deposits that are not credited', ['Seen', '#Amount', 'State', 'Transaction'], arriving.map((row) => [
     timeOf(row.time), amount(row.amount, row.asset), [label(row.state), row.reason && hint(row.reason)], copyable(row.transaction)]))),

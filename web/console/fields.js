@@ -1,7 +1,7 @@
 // A control for each kind of value that commands take. It shows the value as people think of it (percent, minutes, a
 // market from a list) and gives it back as the command wants it.
 
-import { editable, read, show, text } from '../decimal.js';
+import { editable, read, show, showIn, text } from '../decimal.js';
 import { h, write } from '../dom.js';
 
 /** Units of 10^-8 percent in a part per million. */
@@ -34,7 +34,7 @@ function choice(field, options) {
 
 function decimal(unitOf) {
   const unit = h('span', { class: 'unit' });
-  const control = typed(input({ inputmode: 'decimal' }), { parse: (value) => text(read(value)), format: editable, say: (value) => `${show(value)} ${unit.textContent}`.trim(), unit });
+  const control = typed(input({ inputmode: 'decimal' }), { parse: (value) => text(read(value)), format: editable, say: (value) => `${showIn(value, unit.textContent)} ${unit.textContent}`.trim(), unit });
   return { ...control, follow: (values) => write(unit, unitOf(values) ?? '') };
 }
 
@@ -117,7 +117,7 @@ function allowance(field, { assets }) {
   return {
     parts: [size, asset, span],
     get: () => size.value.trim() && `${asset.value}=${text(read(size.value))}/${span.value}`,
-    say: () => `${show(text(read(size.value)))} ${asset.value} ${span.selectedOptions[0].text}`,
+    say: () => `${showIn(text(read(size.value)), asset.value)} ${asset.value} ${span.selectedOptions[0].text}`,
   };
 }
 

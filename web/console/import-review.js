@@ -2,7 +2,7 @@
 
 import { h, options } from '../dom.js';
 import { sentence } from '../errors.js';
-import { amount, capital, hint, label, table } from './table.js';
+import { capital, figure, hint, label, table } from './table.js';
 
 /**
  * @typedef {{ number: number, heading: string, meaning: string, stated: boolean, samples: string[] }} Column
@@ -109,8 +109,9 @@ function columns(review, stated, state) {
 /**
  * @param {Row[]} rows
  * @param {Owners} owners
+ * @param {string} asset
  */
-function payments(rows, { names = [], emails = [] }) {
+function payments(rows, { names = [], emails = [] }, asset) {
   const owners = new Map(emails.map(({ account, email }) => [account, email]));
   names.forEach(({ account, name }) => owners.set(account, name));
   const text = (/** @type {string} */ value) => value && h('span', { dir: 'auto' }, value);
@@ -119,7 +120,7 @@ function payments(rows, { names = [], emails = [] }) {
     row.date,
     text(row.payer),
     text(row.text),
-    amount(row.amount),
+    figure(row.amount, asset),
     row.account && [row.account, owners.has(row.account) && hint(owners.get(row.account))],
     [label(row.outcome, TONES[row.outcome]), row.problem && hint(sentence(row.problem))],
   ];
@@ -155,9 +156,10 @@ const scrolling = (name, ...content) =>
  * @param {Owners} owners
  * @param {Map<number, string>} stated the meanings that the operator has chosen, by column number.
  * @param {State} state reads the file again with another meaning.
+ * @param {string} asset
  */
-export function importReview(review, owners, stated, state) {
-  const parts = [payments(review.rows, owners), columns(review, stated, state)];
+export function importReview(review, owners, stated, state, asset) {
+  const parts = [payments(review.rows, owners, asset), columns(review, stated, state)];
   const notes = review.notes.map((note) => h('p', {}, forPage(note)));
   return [
     ...review.stops.map((stop) => h('p', { class: 'problem stop-reason' }, forPage(stop))),

@@ -3,7 +3,7 @@
 import { offer } from './actions.js';
 import { percent } from './fields.js';
 import { live } from './live.js';
-import { amount, button, label, menu, section, table, timeOf } from './table.js';
+import { amount, button, figure, label, menu, section, table, timeOf } from './table.js';
 
 function stateOf({ status, until, listing, opens_at: opensAt, opening_auction_ms: auctionMs }) {
   if (listing === 'listed') {
@@ -37,7 +37,7 @@ function market(row) {
 
 function asset({ name, display_name: displayName, decimals, scale, withdrawals, fee, minimum, daily_limit: limit }) {
   return [name, displayName !== name && displayName, String(decimals), scale > 1 && amount(String(scale), 'coins'),
-    label(withdrawals ? 'open' : 'closed'), amount(fee), amount(minimum), limit === '0' ? 'no limit' : amount(limit),
+    label(withdrawals ? 'open' : 'closed'), figure(fee, name), figure(minimum, name), limit === '0' ? 'no limit' : figure(limit, name),
     menu(name, offer('Change asset', 'set-asset', { ASSET: name }), offer('Change withdrawal rules', 'withdrawal-rules', { ASSET: name }),
       offer('Book a deposit', 'deposit', { ASSET: name }))];
 }

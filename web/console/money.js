@@ -4,7 +4,7 @@ import { h } from '../dom.js';
 import { offer } from './actions.js';
 import { seesCustomers } from './ask.js';
 import { live } from './live.js';
-import { accountLink, ageOf, amount, button, capital, copyable, hint, label, linked, menu, section, table } from './table.js';
+import { accountLink, ageOf, amount, button, capital, checkSubject, copyable, figure, hint, label, menu, section, table } from './table.js';
 import { approvals, verdicts } from './waiting.js';
 
 export const endings = ({ id, asset }) => [offer('Mark as paid', 'end-withdrawal', { ID: id, '--completed': '' }, { about: { ASSET: asset } }),
@@ -12,7 +12,7 @@ export const endings = ({ id, asset }) => [offer('Mark as paid', 'end-withdrawal
 
 const HEADS = ['Withdrawal', 'Account', '#Amount', '#Fee', 'Pay to', 'Requested'];
 
-const cells = (row) => [row.id, accountLink(row.account), amount(row.amount, row.asset), amount(row.fee), [copyable(row.beneficiary), copyable(row.address)], ageOf(row.requested)];
+const cells = (row) => [row.id, accountLink(row.account), amount(row.amount, row.asset), figure(row.fee, row.asset), [copyable(row.beneficiary), copyable(row.address)], ageOf(row.requested)];
 
 const actionsOf = (row) => menu(`withdrawal ${row.id}`, ...endings(row));
 
@@ -26,7 +26,7 @@ const unpayable = (rows) => rows.length > 0 && h('div', { id: 'unpayable', class
 const open = (rows) => (rows.length === 0 ? hint('None.') : [payable(rows.filter((row) => row.payable)), unpayable(rows.filter((row) => !row.payable))]);
 
 const checked = ({ checks }) => table('Checks', ['Check', 'State', 'Decided by', 'About', ''], checks.filter(({ what }) => what !== 'customer').map((row) => [
-  `${row.what} ${row.which.slice(0, 12)}`, label(row.state), row.by, linked(row.about), menu(`check of ${row.what} ${row.which}`, ...verdicts(row))]));
+  `${row.what} ${row.which.slice(0, 12)}`, label(row.state), row.by, checkSubject(row.about), menu(`check of ${row.what} ${row.which}`, ...verdicts(row))]));
 
 const instructions = (answer) => table('Deposit instructions', ['Asset', 'Customers see', 'Changed', ''], answer['deposit-instructions'].map(({ asset, text, author, time }) => [
   asset, h('pre', {}, text), [ageOf(time), hint(author)], menu(`instructions of ${asset}`, offer('Change', 'deposit-instructions', { ASSET: asset, '--text': '' }, { start: { '--text': text } }),

@@ -2,7 +2,7 @@
 
 import { show } from '../decimal.js';
 import { h } from '../dom.js';
-import { amount, table } from './table.js';
+import { amount, figure, table } from './table.js';
 
 /**
  * A row of the report, with the columns of its CSV file.
@@ -13,6 +13,9 @@ import { amount, table } from './table.js';
 
 /** @type {(heading: string, name: string) => Column} */
 const plain = (heading, name) => [`#${heading}`, (row) => show(row[name])];
+
+/** @type {(heading: string, name: string) => Column} */
+const inAsset = (heading, name) => [`#${heading}`, (row) => figure(row[name], row.asset)];
 
 /** @type {(heading: string, name: string, side: 0 | 1) => Column} */
 const inMarket = (heading, name, side) => [`#${heading}`, (row) => amount(row[name], row.market.split('/')[side])];
@@ -25,11 +28,11 @@ export const COLUMNS = {
   day: [plain('Trades', 'trades'), plain('Withdrawals', 'withdrawals'), plain('Active customers', 'active_customers')],
   asset: [
     ['Asset', (row) => row.asset],
-    plain('Volume', 'volume'),
-    plain('Trading fees', 'trading_fees'),
-    plain('Rebates', 'rebates'),
-    plain('Withdrawal fees', 'withdrawal_fees'),
-    plain('Network fees', 'network_fees'),
+    inAsset('Volume', 'volume'),
+    inAsset('Trading fees', 'trading_fees'),
+    inAsset('Rebates', 'rebates'),
+    inAsset('Withdrawal fees', 'withdrawal_fees'),
+    inAsset('Network fees', 'network_fees'),
     ['#Revenue', (row) => amount(row.revenue, row.asset)],
     plain('Active customers', 'active_customers'),
   ],

@@ -1,6 +1,6 @@
 // Tables, labels and menus from data.
 
-import { show, time } from '../decimal.js';
+import { showIn, time } from '../decimal.js';
 import { copy, h } from '../dom.js';
 import { duration } from '../status/words.js';
 
@@ -13,7 +13,13 @@ const TONES = {
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 export const timeOf = (ms) => (ms ? time(new Date(ms).toISOString()) : null);
 export const ageOf = (ms) => (Date.now() - ms < 60_000 ? 'just now' : `${duration(Date.now() - ms - ((Date.now() - ms) % 60_000))} ago`);
-export const amount = (value, asset) => (value === null || value === undefined ? null : `${show(value)}${asset ? ` ${asset}` : ''}`);
+/**
+ * Writes an amount for a row that names its asset elsewhere.
+ *
+ * @type {(value: string | null | undefined, asset?: string) => string | null}
+ */
+export const figure = (value, asset = '') => (value === null || value === undefined ? null : showIn(value, asset));
+export const amount = (value, asset) => figure(value, asset)?.concat(asset ? ` ${asset}` : '') ?? null;
 export const hint = (...text) => h('p', { class: 'hint' }, ...text);
 
 /** A state in its colour. Red is for what stops something. */
@@ -25,6 +31,13 @@ export const accountLink = (account, text = account) => h('a', { href: `#custome
 
 /** A sentence whose account numbers lead to their pages. */
 export const linked = (text) => h('span', {}, ...text.split(/(?<=\baccount )(\d+)/i).map((part, at) => (at % 2 ? accountLink(part) : part)));
+
+/**
+ * The description of a check begins with its amount, which the database writes with eight decimals.
+ *
+ * @type {(about: string) => HTMLElement}
+ */
+export const checkSubject = (about) => linked(about.replace(/^(\d+\.\d{8}) (\S+)(?= of account )/, (_all, value, asset) => amount(value, asset)));
 
 /** An address or a transaction, which a click copies. */
 export function copyable(text) {

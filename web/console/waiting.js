@@ -7,7 +7,7 @@ import { complete, effectOf, offer } from './actions.js';
 import { ask, me, seesCustomers } from './ask.js';
 import { askWithProgress } from './import-progress.js';
 import { live, refresh } from './live.js';
-import { accountLink, ageOf, amount, button, capital, facts, hint, label, linked, menu, table, timeOf } from './table.js';
+import { accountLink, ageOf, amount, button, capital, checkSubject, facts, hint, label, linked, menu, table, timeOf } from './table.js';
 import { plain } from './words.js';
 
 const KINDS = { 'second-factor': 'Reset the second factor', email: 'Change the e-mail address', close: 'Close the account' };
@@ -51,7 +51,7 @@ export const verdicts = ({ what, which, state }) => (state !== 'waiting' ? []
 const decisions = (row) => (row.result ? [] : [!row.approved_by && offer('Approve', 'people approve', { REQUEST: row.id }), offer('Reject', 'people reject', { REQUEST: row.id })]);
 
 const check = (row) => entry(`${row.what}-${row.which}`, `${row.what === 'customer' ? 'New customer' : capital(row.what)} ${row.what === 'deposit' ? '' : row.which}`,
-  linked(row.about || 'Waits for your check.'), ...verdicts(row));
+  checkSubject(row.about || 'Waits for your check.'), ...verdicts(row));
 
 const wish = (row) => entry(`wish-${row.id}`, linked(`${KINDS[row.kind]} of account ${row.account}${row.email ? ` to ${row.email}` : ''}`), `${row.asked_by}: ${row.reason}`, ...decisions(row));
 

@@ -1,5 +1,6 @@
 // Which balances the funds page lists, and how it writes them. Nothing here touches the document.
 
+import { currencyDecimals } from './currency.js';
 import { DECIMALS, centsOf, decimalsOf, show, units } from './decimal.js';
 
 /** @typedef {import('./types.js').Asset} Asset */
@@ -7,8 +8,8 @@ import { DECIMALS, centsOf, decimalsOf, show, units } from './decimal.js';
 /** @typedef {Asset & Balance & {rank: bigint | null}} Row The rank is a recent value, or null without a price. */
 
 /**
- * Writes an amount with all its digits. Trading leaves fractions finer than the asset's decimals, which cannot be
- * withdrawn but are still the customer's money, so they are returned separately.
+ * Writes an amount with all its digits. Trading leaves fractions finer than the decimals of the asset or its currency.
+ * They are still the customer's money, so they are returned separately.
  *
  * @param {string} amount
  * @param {Pick<Asset, 'asset' | 'decimals'>} asset
@@ -16,8 +17,9 @@ import { DECIMALS, centsOf, decimalsOf, show, units } from './decimal.js';
  */
 export function digitsOf(amount, { asset, decimals }) {
   const whole = show(amount, decimals < DECIMALS ? decimals : centsOf(asset));
-  const finer = Math.max(0, decimalsOf(amount) - decimals);
-  const cut = whole.length - finer - (finer > 0 && decimals === 0 ? 1 : 0);
+  const usual = decimals < DECIMALS ? decimals : (currencyDecimals(asset) ?? DECIMALS);
+  const finer = Math.max(0, decimalsOf(amount) - usual);
+  const cut = whole.length - finer - (finer > 0 && usual === 0 ? 1 : 0);
   return { main: whole.slice(0, cut), fraction: whole.slice(cut) };
 }
 

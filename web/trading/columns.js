@@ -1,8 +1,8 @@
 // What the tables say of orders, fills and money.
 
+import { amountNodes, changeNodes } from './amount-cell.js';
 import { assetLabel } from './asset-label.js';
-import { digitsOf } from './balances.js';
-import { centsOf, money, round, show, signed, text, time, toneOf, units } from './decimal.js';
+import { round, show, showIn, signed, text, time, toneOf, units } from './decimal.js';
 import { h } from './dom.js';
 import { t } from './texts.js';
 import { reasonOf, typeName } from './ticket-words.js';
@@ -18,13 +18,14 @@ const quoteOf = ({ symbol }) => symbol.split('/')[1];
 export const words = (name, text, more) => ({ name, text, isWords: true, ...more });
 export const when = (field) => words(t`Time`, (item) => time(item[field]), { tone: () => 'hint' });
 const number = (name, field) => ({ name, text: (item) => show(item[field]) });
-const worth = (name, field) => ({ name, text: (item) => `${money(item[field], quoteOf(item))} ${quoteOf(item)}`, exact: (item) => show(item[field]) });
-const gain = (name, field) => ({ ...worth(name, field), text: (item) => `${signed(item[field], quoteOf(item))} ${quoteOf(item)}`, tone: (item) => toneOf(item[field]) });
+const worth = (name, field) => ({ name, text: (item) => `${showIn(item[field], quoteOf(item))} ${quoteOf(item)}`,
+  nodes: (item) => (item[field] ? [...amountNodes(item[field], { asset: quoteOf(item) }), ` ${quoteOf(item)}`] : ['–']) });
+const gain = (name, field) => ({ name, text: (item) => `${signed(item[field], quoteOf(item))} ${quoteOf(item)}`, tone: (item) => toneOf(item[field]),
+  exact: (item) => show(item[field]) });
 
-/** Rebates are small, so they keep all their digits. */
-const FEE = { ...worth(t`Fee`, 'fee'), tone: ({ fee }) => (toneOf(fee) === 'down' ? 'up' : ''),
-  text: (item) => (toneOf(item.fee) === 'down' ? t`${rebateOf(item)} rebate` : worth('', 'fee').text(item)) };
-const rebateOf = (item) => `${show(item.fee.slice(1))} ${quoteOf(item)}`;
+const FEE = { ...worth(t`Fee`, 'fee'),
+  nodes: (item) => (toneOf(item.fee) === 'down' ? [h('span', { class: 'up' }, t`${rebateOf(item)} rebate`)] : worth('', 'fee').nodes(item)) };
+const rebateOf = (item) => `${showIn(item.fee.slice(1), quoteOf(item))} ${quoteOf(item)}`;
 const isRebate = ({ kind, amount }) => kind === 'fee' && toneOf(amount) === 'up';
 
 const tie = ({ entry_order_id: entry, linked_order_id: other }) => (entry ? ` (${t`exit of ${entry}`})` : other ? ' (OCO)' : '');
@@ -54,12 +55,7 @@ export const assetColumn = (market) => words(t`Asset`, ({ asset }) => `${asset} 
 
 /** Digits beyond the asset's decimals are dimmed, never dropped. */
 export function balanceColumn(market, name, field) {
-  const digits = (item) => digitsOf(item[field], market.assetOf(item.asset));
-  const nodes = (item) => {
-    const { main, fraction } = digits(item);
-    return [main, fraction && h('span', { class: 'hint', title: t`These digits can be traded, but not withdrawn.` }, fraction)];
-  };
-  return { name, text: (item) => Object.values(digits(item)).join(' '), nodes };
+  return { name, text: (item) => `${item[field]} ${market.assetOf(item.asset).decimals}`, nodes: (item) => amountNodes(item[field], market.assetOf(item.asset)) };
 }
 
 const limit = (market) => price(market, t`Price`, 'price', t`market`);
@@ -86,7 +82,7 @@ export const fillColumns = (market) => [when('time'), MARKET, SIDE, limit(market
   words(t`Role`, ({ role }) => ROLES[role]), ORDER];
 
 export const ENTRIES = [when('time'), words(t`Type`, (entry) => (isRebate(entry) ? t`Maker rebate` : KINDS[entry.kind] ?? entry.kind)), words(t`Asset`, ({ asset }) => asset),
-  { name: t`Amount`, text: ({ amount, asset }) => `${toneOf(amount) === 'up' ? '+' : ''}${show(amount, centsOf(asset))}`, tone: ({ amount }) => toneOf(amount) },
+  { name: t`Amount`, text: ({ amount }) => amount, nodes: ({ amount, asset }) => changeNodes(amount, { asset }) },
   words(t`Details`, detailsOf, { isLong: true })];
 
 function detailsOf(entry) {

@@ -1,5 +1,6 @@
 // Money is whole units of 10^-8 in BigInt, as in the exchange itself. No amount ever becomes a floating-point number.
 
+import { currencyDecimals } from './currency.js';
 import { locale, t } from './texts.js';
 
 export const ONE = 100_000_000n;
@@ -53,7 +54,19 @@ export function show(amount, minDecimals = 0) {
 const IN_CENTS = /USD|EUR|GBP|CHF|JPY|CNY|TRY|BRL|MXN|AED|DAI/;
 
 /** The decimals that are written even if they are zeros. */
-export const centsOf = (asset) => (IN_CENTS.test(asset) ? 2 : 0);
+export const centsOf = (asset) => currencyDecimals(asset) ?? 0;
+
+/**
+ * Writes an amount with all its digits, and with at least its currency's decimals.
+ *
+ * @param {string | null | undefined} amount
+ * @param {string} asset
+ * @returns {string}
+ */
+export const showIn = (amount, asset) => show(amount && String(amount).replace(/(\.\d*?)0+$/, '$1'), centsOf(asset));
+
+/** @type {(amount: string, asset: string) => string} */
+export const signedIn = (amount, asset) => `${toneOf(amount) === 'up' ? '+' : ''}${showIn(amount, asset)}`;
 
 /** The decimals that people read of an amount of this asset. What is less than a cent keeps all. */
 export function readable(size, asset) {

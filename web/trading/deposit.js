@@ -2,7 +2,7 @@
 
 import { assetLabel } from './asset-label.js';
 import { inGroups, unitNote } from './bank.js';
-import { show as amount } from './decimal.js';
+import { showIn } from './decimal.js';
 import { copy, h, notify, picture } from './dom.js';
 import { dialog } from './dialog.js';
 import { t } from './texts.js';
@@ -68,7 +68,7 @@ function drawn(asset, { address, network, minimum, confirmations, qr }) {
     qr && picture(qr, t`QR code of the address`), shown,
     h('button', { type: 'button', onclick: () => copy(address, shown) }, t`Copy`),
     network && h('p', { class: 'hint' }, t`Use the network ${network}: what is sent on another one does not arrive.`, ' ',
-      t`The smallest deposit is ${amount(minimum)} ${asset}.`, ' ',
+      t`The smallest deposit is ${showIn(minimum, asset)} ${asset}.`, ' ',
       confirmations ? t`Confirmations until it is credited: ${confirmations}.` : t`It is credited once the network calls it final.`),
   ].filter(Boolean);
 }

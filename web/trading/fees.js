@@ -1,7 +1,7 @@
 // What trading costs: the account's tier and rates, its way to the next tier, and the exchange's schedule.
 
 import { words } from './columns.js';
-import { money, show, units } from './decimal.js';
+import { money, showIn, units } from './decimal.js';
 import { h, notify } from './dom.js';
 import { dialog } from './dialog.js';
 import { Table } from './table.js';
@@ -18,7 +18,7 @@ export async function showFees({ api, account, session }) {
   try {
     const [schedule, own] = await Promise.all([api.get('/api/v1/market/fees'), session.isOpen && account.askFees()]);
     const rows = schedule.tiers.flatMap((tier) => [tier, ...tier.by_symbol.map((rates) => ({ ...tier, ...rates }))]);
-    const from = words(t`30-day volume`, ({ min_volume: least }) => (least ? `≥ ${show(least)} ${schedule.volume_asset}` : '–'));
+    const from = words(t`30-day volume`, ({ min_volume: least }) => (least ? `≥ ${showIn(least, schedule.volume_asset)} ${schedule.volume_asset}` : '–'));
     const hasRebates = [...rows, ...own ? own.by_symbol : []].some(({ maker_rate: rate }) => units(rate) < 0n);
     dialog(t`Fees`, ...own ? [...standing(own), ...table('own-rates', t`Your rates`, [MARKET, ...RATES], own.by_symbol)] : [],
       ...table('fee-schedule', t`Fee schedule`, [words(t`Tier`, ({ tier }) => String(tier)), from, MARKET, ...RATES], rows),
@@ -49,5 +49,5 @@ function progress({ asset, amount, missing, next_tier: next }) {
     return h('p', { id: 'next-tier' }, t`Your volume earns the highest tier.`);
   }
   const done = (units(amount) * STEPS) / (units(amount) + units(missing));
-  return h('label', { id: 'next-tier' }, h('progress', { max: String(STEPS), value: Number(done) }), t`Trade ${show(missing)} ${asset} more to reach tier ${next}.`);
+  return h('label', { id: 'next-tier' }, h('progress', { max: String(STEPS), value: Number(done) }), t`Trade ${showIn(missing, asset)} ${asset} more to reach tier ${next}.`);
 }

@@ -1,6 +1,6 @@
 // A master account with its sub-accounts: their balances, transfers between them, and one statement over all.
 
-import { money, read, show, text, time, units } from './decimal.js';
+import { read, showIn, text, time, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { yearFiles } from './download.js';
 import { field, form, list } from './forms.js';
@@ -50,7 +50,7 @@ export async function showFirm(page) {
 }
 
 function member({ account, name, status, balances }, manage) {
-  const funds = balances.filter(({ total }) => units(total) !== 0n).map(({ asset, total }) => `${money(total, asset)} ${asset}`);
+  const funds = balances.filter(({ total }) => units(total) !== 0n).map(({ asset, total }) => `${showIn(total, asset)} ${asset}`);
   return h('li', {},
     h('span', {}, h('bdi', {}, name), ' ', h('span', { class: 'hint' }, account), status === 'blocked' && h('span', { class: 'error' }, ` ${t`blocked`}`), h('br'),
       h('bdi', { class: 'hint' }, funds.join(' · ') || t`No funds`)),
@@ -60,13 +60,13 @@ function member({ account, name, status, balances }, manage) {
 const transferList = (transfers, nameOf) => (transfers.length === 0 ? h('p', { class: 'hint' }, t`None.`) : h('ul', {}, ...transfers.map((each) =>
   h('li', {}, h('span', {}, moved(each, nameOf)), h('span', { class: 'hint' }, time(each.time))))));
 
-const moved = ({ amount, asset, from_account: from, to_account: to }, nameOf) => t`${show(amount)} ${asset} from ${nameOf(from)} to ${nameOf(to)}`;
+const moved = ({ amount, asset, from_account: from, to_account: to }, nameOf) => t`${showIn(amount, asset)} ${asset} from ${nameOf(from)} to ${nameOf(to)}`;
 
 /** The form keeps what is chosen in it when `offer` brings new accounts or balances. */
 function transferForm(api, assets, nameOf, draw) {
   let accounts = [];
   const available = () => accounts.find(({ account }) => account === from.value)?.balances.find((each) => each.asset === asset.value)?.available ?? '0';
-  const follow = () => write(hint, `${t`Available`}: ${show(available())} ${asset.value}`);
+  const follow = () => write(hint, `${t`Available`}: ${showIn(available(), asset.value)} ${asset.value}`);
   const fail = (error) => {
     if (error.code !== 'IN_DOUBT') {
       throw error;

@@ -1,7 +1,7 @@
 // What happens to orders and money is told to their owner, whoever caused it: once, with a sound, and kept in a list.
 
 import { Source, dismissWarnings, notify, warnUntilDismissed } from './dom.js';
-import { round, show, text, units } from './decimal.js';
+import { round, show, showIn, text, units } from './decimal.js';
 import { isStop, leftByStop } from './exits.js';
 import { eraseAtLogOut, eraseIfLoggedOut } from './news-storage.js';
 import { signal } from './signals.js';
@@ -179,18 +179,18 @@ export class News extends Source {
 
   takeMoney({ deposit, withdrawal, transfer }) {
     if (transfer) {
-      const what = `${show(transfer.amount.replace('-', ''))} ${transfer.asset}`;
+      const what = `${showIn(transfer.amount.replace('-', ''), transfer.asset)} ${transfer.asset}`;
       this.add({ id: `transfer ${transfer.transfer_id}`, time: new Date().toISOString(), kind: 'done',
         message: units(transfer.amount) > 0n ? t`A transfer of ${what} has arrived.` : t`A transfer of ${what} has left this account.` });
       return;
     }
     if (deposit) {
       this.add({ id: `deposit ${deposit.deposit_id}`, time: deposit.credited_at,
-        message: t`Deposit of ${show(deposit.amount)} ${deposit.asset} was credited.`, kind: 'done' });
+        message: t`Deposit of ${showIn(deposit.amount, deposit.asset)} ${deposit.asset} was credited.`, kind: 'done' });
       return;
     }
     const { withdrawal_id: id, amount, asset, address, status, reason } = withdrawal;
-    const what = t`Withdrawal of ${show(amount)} ${asset} to ${shortened(address)}`;
+    const what = t`Withdrawal of ${showIn(amount, asset)} ${asset} to ${shortened(address)}`;
     const messages = { pending: t`${what} was requested.`, sent: t`${what} was sent.`, completed: t`${what} was paid.`,
       failed: `${t`${what} failed. The money is back in your balance.`}${reason ? ` (${reason})` : ''}` };
     this.add({ id: `withdrawal ${id} ${status}`, time: withdrawal.ended_at ?? withdrawal.requested_at, message: messages[status] ?? `${what}: ${status}.`,

@@ -1,7 +1,7 @@
 // The columns of the tables of deposits and withdrawals.
 
 import { KINDS, when, words } from './columns.js';
-import { show } from './decimal.js';
+import { showIn } from './decimal.js';
 import { copy, h } from './dom.js';
 import { t } from './texts.js';
 
@@ -48,7 +48,7 @@ export const PAYMENT_KIND = words(t`Type`, (/** @type {Payment} */ { kind }) => 
 export const paymentColumns = (...more) => [
   when('time'),
   ...more,
-  { name: t`Amount`, text: (/** @type {Payment} */ { amount, asset }) => `${show(amount)} ${asset}` },
+  { name: t`Amount`, text: (/** @type {Payment} */ { amount, asset }) => `${showIn(amount, asset)} ${asset}` },
   words(t`Status`, stateOf, { link: (/** @type {Payment} */ payment) => payment.transaction_url }),
   words(t`Network`, (/** @type {Payment} */ { network }) => network ?? '–'),
   words(t`Details`, detailsOf, { isLong: true }),

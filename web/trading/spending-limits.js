@@ -1,6 +1,6 @@
 // What an API key may spend: the fields for a new key, and how much an existing one has left.
 
-import { read, show, text } from './decimal.js';
+import { read, showIn, text } from './decimal.js';
 import { h, options } from './dom.js';
 import { t } from './texts.js';
 
@@ -29,6 +29,6 @@ export function limitsLeft(api, key, account) {
   const whose = key.account === account ? '' : `&sub_account=${key.account}`;
   const place = h('span', { class: 'hint' });
   api.get(`/api/v1/account/spending-limits?api_key=${key.api_key}${whose}`).then(({ limits }) => place.append(...limits.flatMap(({ amount, asset, period, remaining }) =>
-    [h('br'), t`${show(amount)} ${asset} ${PERIODS[period]}, ${show(remaining)} left`])), () => undefined);
+    [h('br'), t`${showIn(amount, asset)} ${asset} ${PERIODS[period]}, ${showIn(remaining, asset)} left`])), () => undefined);
   return place;
 }

@@ -1,6 +1,6 @@
 // What an order form may ask for, and how its answers become a request.
 
-import { ONE, editable, larger, read, show, smaller, text, times, units } from './decimal.js';
+import { ONE, editable, larger, read, show, showIn, smaller, text, times, units } from './decimal.js';
 import { PERSISTENT, isStop } from './exits.js';
 import { t } from './texts.js';
 
@@ -88,7 +88,7 @@ export function readForm(values, terms, last, now) {
 function checkValue({ price, quantity, quoteAmount }, { min_notional: minimum = '0', quote }) {
   const value = quoteAmount ?? (price && times(price, quantity));
   if (value !== undefined && value < units(minimum)) {
-    throw new FieldError('quantity', t`An order must be worth at least ${show(minimum)} ${quote}.`);
+    throw new FieldError('quantity', t`An order must be worth at least ${showIn(minimum, quote)} ${quote}.`);
   }
 }
 

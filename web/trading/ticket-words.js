@@ -1,6 +1,6 @@
 // What the order form says of an order: before, what it would hold and cost; afterwards, what became of it.
 
-import { decimalsOf, money, moneyAtMost, round, show, text, units } from './decimal.js';
+import { decimalsOf, money, moneyAtMost, round, show, showIn, text, units } from './decimal.js';
 import { preview, rebate } from './preview.js';
 import { t } from './texts.js';
 import { TYPES } from './ticket-form.js';
@@ -31,7 +31,7 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
   }
   const earned = rebate(order, rates, trade?.filled ?? 0n);
   if (earned > 0n) {
-    rows.push([t`Maker rebate`, t`up to ${show(text(earned))} ${terms.quote}`]);
+    rows.push([t`Maker rebate`, t`up to ${showIn(text(earned), terms.quote)} ${terms.quote}`]);
   }
   const missing = holds.amount !== null && holds.amount > available
     ? t`This order needs ${moneyAtMost(holds.amount, paying)} ${paying}, more than you have available.` : null;
@@ -40,7 +40,7 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
 
 /** What an order is about: each number as it was understood. */
 export function wording(body, terms) {
-  const what = body.quote_amount ? t`${terms.base} for ${show(body.quote_amount)} ${terms.quote}` : `${body.quantity ? `${show(body.quantity)} ` : ''}${terms.base}`;
+  const what = body.quote_amount ? t`${terms.base} for ${showIn(body.quote_amount, terms.quote)} ${terms.quote}` : `${body.quantity ? `${show(body.quantity)} ` : ''}${terms.base}`;
   const priced = body.price ? t`${what} at ${show(body.price)}` : what;
   return body.stop_price ? t`${priced}, trigger ${show(body.stop_price)}` : priced;
 }

@@ -4,7 +4,7 @@ import { allowedAddresses } from './address-book.js';
 import { bankCodeOf, splitBankCode, withBankCode } from './bank-codes.js';
 import { isToBank, unitNote } from './bank.js';
 import { exchangeClock } from './clock.js';
-import { DECIMALS, editable, read, show, text, units } from './decimal.js';
+import { DECIMALS, editable, read, showIn, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { confirmed, dialog } from './dialog.js';
 import { people } from './people.js';
@@ -21,7 +21,7 @@ async function showOutcome(search, { amount, asset }) {
   const outcome = h('p', { id: 'withdrawal-outcome', role: 'status' }, t`The response was lost. Looking for your withdrawal: do not send it again.`);
   const box = dialog(t`Withdraw ${asset}`, outcome);
   const found = await Promise.race([search(), new Promise((resolve) => box.addEventListener('close', () => resolve()))]);
-  const what = found && t`Withdrawal of ${show(amount)} ${asset} to ${found.address}`;
+  const what = found && t`Withdrawal of ${showIn(amount, asset)} ${asset} to ${found.address}`;
   if (!found) {
     write(outcome, t`The withdrawal has not appeared, but may still be made. Check Funds before you send it again.`);
   } else if (found.status === 'failed') {
@@ -69,10 +69,10 @@ export async function withdraw(asset, { api, account, session, news }) {
   const understood = ({ elements }) => {
     const amount = read(elements.amount.value);
     if (amount > rest) {
-      throw new Error(t`You can withdraw at most ${show(most)} ${asset}.`);
+      throw new Error(t`You can withdraw at most ${showIn(most, asset)} ${asset}.`);
     }
     if (amount < units(rules.minimum)) {
-      throw new Error(t`The smallest withdrawal is ${show(rules.minimum)} ${asset}.`);
+      throw new Error(t`The smallest withdrawal is ${showIn(rules.minimum, asset)} ${asset}.`);
     }
     if (amount !== payable(amount) && (chosen() || networks.length === 0)) {
       throw new Error(chosen() ? t`${asset} has ${decimals()} decimals on ${chosen().network}.` : t`Withdrawals of ${asset} have at most ${decimals()} decimals.`);
@@ -82,7 +82,7 @@ export async function withdraw(asset, { api, account, session, news }) {
   const say = () => {
     let words = asset;
     try {
-      words = `${show(understood(form))} ${asset}`;
+      words = `${showIn(understood(form), asset)} ${asset}`;
       write(problem, '');
     } catch (error) {
       write(problem, form.elements.amount.value.trim() ? error.message : '');
@@ -142,9 +142,9 @@ export async function withdraw(asset, { api, account, session, news }) {
         code.focus();
         throw new Error(t`Enter the code from your authenticator app.`);
       }
-      if (await confirmed(t`Send ${show(amount)} ${asset}?`, t`Send ${show(amount)} ${asset}`, network ? t`To ${address} on ${network}` : t`To ${address}`,
+      if (await confirmed(t`Send ${showIn(amount, asset)} ${asset}?`, t`Send ${showIn(amount, asset)} ${asset}`, network ? t`To ${address} on ${network}` : t`To ${address}`,
         ...(beneficiary ? [t`Beneficiary: ${beneficiary}`] : []),
-        t`With the fee of ${show(rules.fee)} ${asset}, ${show(text(units(amount) + units(rules.fee)))} ${asset} leave your balance. Nobody can bring them back.`)) {
+        t`With the fee of ${showIn(rules.fee, asset)} ${asset}, ${showIn(text(units(amount) + units(rules.fee)), asset)} ${asset} leave your balance. Nobody can bring them back.`)) {
         await request({ asset, amount, address, beneficiary: beneficiary || undefined, network, max_fee: rules.fee, ...await proof(profile, code?.value.trim()) });
       }
     } catch (error) {
@@ -176,14 +176,14 @@ export async function withdraw(asset, { api, account, session, news }) {
     // None is chosen beforehand: the same address exists on each, and what goes to the wrong one may be lost.
     networks.length > 1 && field('network', t`Network`, h('select', { onchange: say }, h('option', { value: '' }, t`Choose…`),
       ...networks.map(({ network }) => h('option', { value: network }, network)))),
-    field('amount', t`Amount (at most ${show(most)})`, h('input', { inputmode: 'decimal' }), h('button', { type: 'button', onclick: takeAll }, t`Max`)),
+    field('amount', t`Amount (at most ${showIn(most, asset)})`, h('input', { inputmode: 'decimal' }), h('button', { type: 'button', onclick: takeAll }, t`Max`)),
     field('address', isBank ? t`IBAN or account number` : t`Address`, allowed
       ? h('select', { onchange: takeBeneficiary }, ...allowed.map(({ label, address }) => h('option', { value: address }, `${label}: ${address}`)))
       : h('input', { spellcheck: 'false' })),
     bankCode && field('bank-code', bankCode.label, h('input', { inputmode: 'numeric', dir: 'ltr' })),
     rules.beneficiary && field('beneficiary', isBank ? t`Beneficiary` : t`Beneficiary, for a bank account`, h('input', { maxlength: 140, dir: 'auto', autocomplete: 'name' })),
     h('p', { class: 'hint' }, networks.length === 1 && t`It is sent on the network ${networks[0].network}.`, ' ',
-      t`The fee of ${show(rules.fee)} ${asset} is added. The minimum is ${show(rules.minimum)}. Funds sent to a wrong address are lost.`, ' ', unitNote(facts)),
+      t`The fee of ${showIn(rules.fee, asset)} ${asset} is added. The minimum is ${showIn(rules.minimum, asset)}. Funds sent to a wrong address are lost.`, ' ', unitNote(facts)),
     codeField('withdraw-code', profile), problem, submit);
   takeBeneficiary();
   say();

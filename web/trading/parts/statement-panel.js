@@ -1,7 +1,8 @@
 // The balances at the start and at the end of a period, and the files that explain the difference.
 
+import { changeNodes } from '../amount-cell.js';
 import { assetColumn, balanceColumn } from '../columns.js';
-import { show, text, toneOf, units } from '../decimal.js';
+import { text, units } from '../decimal.js';
 import { Part, h, write } from '../dom.js';
 import { download, fileButton } from '../download.js';
 import { isReversed, localDay, localZone, queryOf } from '../period.js';
@@ -21,12 +22,6 @@ function captionOf({ from, through }) {
   return `${days.join(' – ')} (${localZone()})`;
 }
 
-const CHANGE = {
-  name: t`noun|Change`,
-  text: (/** @type {Line} */ line) => `${toneOf(changeOf(line)) === 'up' ? '+' : ''}${show(changeOf(line))}`,
-  tone: (/** @type {Line} */ line) => toneOf(changeOf(line)),
-};
-
 export class StatementPanel extends Part {
   /** @type {import('../period.js').Period} Set by the history page. */
   period = { from: '', through: '' };
@@ -41,7 +36,11 @@ export class StatementPanel extends Part {
     [
       assetColumn(this.market),
       balanceColumn(this.market, t`Opening balance`, 'opening'),
-      CHANGE,
+      {
+        name: t`noun|Change`,
+        text: (/** @type {Line} */ line) => `${changeOf(line)} ${this.market.assetOf(line.asset).decimals}`,
+        nodes: (/** @type {Line} */ line) => changeNodes(changeOf(line), this.market.assetOf(line.asset)),
+      },
       balanceColumn(this.market, t`Closing balance`, 'closing'),
     ],
     (/** @type {Line} */ { asset }) => asset,

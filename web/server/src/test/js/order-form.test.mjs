@@ -72,7 +72,7 @@ test('new terms round the starting price, and show what no longer fits', () => {
   assert.equal(retermed({ side: 'buy' }).values.price, '2499');
   assert.equal(retermed({ side: 'sell' }).values.price, '2506');
   assert.equal(problem({ price: '2400' }), 'Enter a multiple of 7 USD, such as 2,394 or 2,401.');
-  assert.equal(problem({ price: '2401', quantity: '2' }), 'An order must be worth at least 5,000 USD.');
+  assert.equal(problem({ price: '2401', quantity: '2' }), 'An order must be worth at least 5,000.00 USD.');
   assert.equal(problem({ price: '2401', quantity: '3' }), undefined);
 });
 
@@ -102,7 +102,7 @@ test('correcting an exit from the book leaves the entry price alone', () => {
 
 test('a number does not outlive its unit', () => {
   const dollars = enter({ type: 'market', unit: 'quote', quantity: '100' });
-  assert.equal(button(after(dollars)), 'Buy ETH for 100 USD');
+  assert.equal(button(after(dollars)), 'Buy ETH for 100.00 USD');
   for (const change of enter({ unit: 'base', side: 'sell', type: 'limit' })) {
     assert.equal(after(dollars, change).values.quantity, '');
   }

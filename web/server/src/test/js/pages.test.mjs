@@ -68,6 +68,8 @@ test("a balance has its asset's decimals, and keeps every digit beyond them", ()
   assert.equal(written('1500', 'JPY', 0), '1,500|');
   assert.equal(written('12345.12345678', 'BTC', 8), '12,345.12345678|');
   assert.equal(written('7', 'USD', 8), '7.00|');
+  assert.equal(written('100008343.02469751', 'USD', 8), '100,008,343.02|469751');
+  assert.equal(written('1500.5', 'JPY', 8), '1,500|.5');
 });
 
 test('empty balances are listed only when they are wanted, searched for, or all there is', () => {

@@ -44,7 +44,7 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
                 VALUES (sha256(''), 'eth', '0x' || repeat('cd', 32), '', 1001, 'ETH', 1, 1, 'seen')""");
 
         visit("customer/1001");
-        awaitRow("5 USD 1 Held DE02120300000000202051");
+        awaitRow("5.00 USD 1.00 Held DE02120300000000202051");
         browser.type("#note", "Called about " + MARKUP);
         browser.click("[aria-label=Notes] .submit");
         browser.awaitText(".note", "Called about " + MARKUP + "\n" + operator);
@@ -53,7 +53,7 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
         browser.awaitText("[aria-label=Customer]", "Zoë O'Müller");
         assertThat(browser.findings()).isEmpty();
         browser.click("#tab-fills");
-        awaitRow("DEC/USD Sell 100 1 0.1 USD maker " + order);
+        awaitRow("DEC/USD Sell 100 1 0.10 USD maker " + order);
         browser.click("#tab-access");
         awaitRow("Firefox on Linux 7");
         browser.click("#tab-limits");

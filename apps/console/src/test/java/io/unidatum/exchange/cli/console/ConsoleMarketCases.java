@@ -125,7 +125,7 @@ abstract class ConsoleMarketCases extends ConsoleCases {
         browser.choose("#field-asset", "USD");
         browser.type("#field-amount", "1 000 000");
         confirm("for makers", "1000000 USD");
-        awaitRow("1 1,000,000 USD −0.005 % 0.04 %");
+        awaitRow("1 1,000,000.00 USD −0.005 % 0.04 %");
 
         browser.click("#set-own-fees");
         browser.choose("#field-symbol", "DEC/BTC");

@@ -47,7 +47,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         approve("booked twice");
         browser.awaitText("#notices", "is adjusted by -500 USD (sequence ");
         browser.open(exchange.url("#customer/1004"));
-        awaitRow("USD 999,500");
+        awaitRow("USD 999,500.00");
         browser.click("#menu-account-1004");
         assertThat(browser.text("[role=menu]")).as("no changes with this role").isEqualTo("Statement");
         browser.press(Keys.ESCAPE);
@@ -140,15 +140,15 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         enter("kai", Role.TREASURY);
         browser.click("#to-money");
 
-        browser.awaitText("#payable", "11 USD");
-        assertThat(browser.text("#payable")).doesNotContain("12 USD");
-        assertThat(browser.text("#unpayable")).contains("12 USD", "The check has not been made yet");
+        browser.awaitText("#payable", "11.00 USD");
+        assertThat(browser.text("#payable")).doesNotContain("12.00 USD");
+        assertThat(browser.text("#unpayable")).contains("12.00 USD", "The check has not been made yet");
         assertThat(browser.findings("#view")).isEmpty();
         browser.saveScreenshot("withdrawals");
 
         exchange.block(1009);
         browser.awaitText("#unpayable", "The account is blocked");
-        assertThat(browser.text("#payable")).doesNotContain("11 USD");
+        assertThat(browser.text("#payable")).doesNotContain("11.00 USD");
         choose("withdrawal-" + first, "mark-as-paid");
         browser.type("#field-completed", "wire-11");
         review("the bank had paid it");

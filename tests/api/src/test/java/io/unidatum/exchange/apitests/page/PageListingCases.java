@@ -51,7 +51,7 @@ abstract class PageListingCases extends PageCases {
         browser.type("#ticket-quantity", "1.5" + Keys.ENTER);
         browser.awaitText("[data-field=quantity] .error", "Enter a multiple of 1 " + market.coin());
         browser.type("#ticket-quantity", "4" + Keys.ENTER);
-        browser.awaitText("[data-field=quantity] .error", "An order must be worth at least 500 USD.");
+        browser.awaitText("[data-field=quantity] .error", "An order must be worth at least 500.00 USD.");
         browser.click("#bell");
         browser.awaitText("#panel-news", "at 90.25 was cancelled: it no longer fits the market’s new price step");
         browser.click("#tab-history");

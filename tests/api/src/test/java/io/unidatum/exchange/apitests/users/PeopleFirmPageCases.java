@@ -35,11 +35,11 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         browser.type("#sub-name", "Günlük" + Keys.ENTER);
         browser.awaitText("#firm", "No funds");
         browser.choose("#transfer-asset", "USD");
-        browser.awaitText("#transfer-available", "5,000 USD");
+        browser.awaitText("#transfer-available", "5,000.00 USD");
         browser.type("#transfer-amount", "5001" + Keys.ENTER);
         browser.awaitText("#transfer .error", "Your available balance is too low");
         browser.type("#transfer-amount", "250,5" + Keys.ENTER);
-        browser.awaitText("#transfers", "250.5 USD from Master account to Günlük");
+        browser.awaitText("#transfers", "250.50 USD from Master account to Günlük");
         browser.awaitText("#firm", "4,749.50 USD");
         look("firm");
 
@@ -149,7 +149,7 @@ abstract class PeopleFirmPageCases extends PeopleExchange {
         assertThat(browser.run("return document.querySelector('progress').position"))
                 .isEqualTo(0.25);
         assertThat(browser.text("#own-rates")).contains("DEC/USD 0.1 % 0.2 %", "ETH/USD 0.0123 % rebate 0.05 %");
-        assertThat(browser.text("#fee-schedule")).contains("1 ≥ 4,000 USD All markets 0 % 0.1 %");
+        assertThat(browser.text("#fee-schedule")).contains("1 ≥ 4,000.00 USD All markets 0 % 0.1 %");
         look("fees");
     }
 
