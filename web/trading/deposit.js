@@ -1,7 +1,8 @@
 // The dialog that shows where money comes in.
 
 import { assetLabel } from './asset-label.js';
-import { inGroups, unitNote } from './bank.js';
+import { bankInstructions } from './bank-instructions.js';
+import { unitNote } from './bank.js';
 import { showIn } from './decimal.js';
 import { copy, h, notify, picture } from './dom.js';
 import { dialog } from './dialog.js';
@@ -35,7 +36,7 @@ export async function deposit(asset, api) {
     const networks = (facts.networks ?? []).filter(({ deposits }) => deposits !== false);
     const unit = unitNote(facts) && h('p', { class: 'hint' }, unitNote(facts));
     if (networks.length === 0) {
-      place.append(...byBank(asset, await api.get(`/api/v1/account/deposit-instructions?asset=${asset}`)));
+      place.append(...bankInstructions(asset, await api.get(`/api/v1/account/deposit-instructions?asset=${asset}`)));
       dialog(t`Deposit ${asset}`, place, unit);
       return;
     }
@@ -45,20 +46,6 @@ export async function deposit(asset, api) {
   } catch (error) {
     notify(error.message, 'error');
   }
-}
-
-function byBank(asset, { instructions, reference }) {
-  if (!instructions) {
-    return [h('p', { id: 'no-deposits' }, t`The exchange does not take ${asset} deposits at the moment.`)];
-  }
-  const shown = h('p', { class: 'address', id: 'deposit-reference' }, inGroups(reference));
-  return [
-    h('p', {}, t`Send ${asset} as follows:`),
-    h('p', { class: 'instructions', id: 'deposit-instructions', dir: 'auto' }, instructions),
-    h('p', {}, t`Give this reference with the payment. It belongs to your account alone.`), shown,
-    h('button', { type: 'button', onclick: () => copy(reference, shown) }, t`Copy`),
-    h('p', { class: 'hint' }, t`The money is credited once the exchange has received it. Without the reference, that takes longer.`),
-  ];
 }
 
 function drawn(asset, { address, network, minimum, confirmations, qr }) {

@@ -1,5 +1,6 @@
 // The columns of the tables of deposits and withdrawals.
 
+import { chainTransaction } from './bank.js';
 import { KINDS, when, words } from './columns.js';
 import { showIn } from './decimal.js';
 import { copy, h } from './dom.js';
@@ -27,9 +28,8 @@ export function asPayment(item) {
   const common = item.withdrawal_id
     ? { kind: 'withdrawal', id: item.withdrawal_id, time: item.requested_at }
     : { kind: 'deposit', id: item.deposit_id, time: item.credited_at ?? item.seen_at };
-  // A deposit that an operator has booked has no address, and its id is no transaction that anybody could look up.
-  const transaction = item.address === '' ? undefined : item.transaction_id;
-  return /** @type {Payment} */ ({ ...item, ...common, transaction_id: transaction });
+  const payment = /** @type {Payment} */ ({ ...item, ...common });
+  return { ...payment, transaction_id: chainTransaction(payment) };
 }
 
 /**
