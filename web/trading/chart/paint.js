@@ -23,7 +23,11 @@ export function paint(chart, scene) {
     if (scene.hasVolume) {
       volume(pen, scene.columns, bbox.top + height, height * VOLUME_SHARE);
     }
-    candles(pen, scene.columns);
+    if (scene.isLine) {
+      closingLine(pen, scene.columns, bbox.top, height);
+    } else {
+      candles(pen, scene.columns);
+    }
     scene.indicators.filter(({ pane }) => !pane).forEach((indicator) => lines(pen, indicator, pen.y));
     scene.drawings.forEach((points) => drawing(pen, points));
     fills(pen, scene);
@@ -51,6 +55,34 @@ function candles(pen, { open, high, low, close }) {
     ctx.fillRect(middle, y(high[index]), thin, y(low[index]) - y(high[index]));
     bar(pen, middle, y(open[index]), y(close[index]));
   }
+}
+
+/**
+ * Joins the closing prices, shades the area below them, and marks the latest one.
+ *
+ * @param {object} pen
+ * @param {{close: number[]}} columns
+ * @param {number} top
+ * @param {number} height
+ */
+function closingLine(pen, { close }, top, height) {
+  const { ctx, ratio, y } = pen;
+  const points = pen.seen.map(([index, middle]) => [middle, y(close[index])]);
+  if (points.length === 0) {
+    return;
+  }
+  const shade = ctx.createLinearGradient(0, top, 0, top + height);
+  shade.addColorStop(0, `${colour('--accent')}55`);
+  shade.addColorStop(1, `${colour('--accent')}00`);
+  ctx.beginPath();
+  [[points[0][0], top + height], ...points, [points.at(-1)[0], top + height]].forEach((point) => ctx.lineTo(...point));
+  Object.assign(ctx, { fillStyle: shade, lineJoin: 'round' });
+  ctx.fill();
+  stroke(pen, '--accent', points, 2);
+  ctx.beginPath();
+  ctx.arc(...points.at(-1), 3.5 * ratio, 0, 2 * Math.PI);
+  ctx.fillStyle = colour('--accent');
+  ctx.fill();
 }
 
 function volume(pen, { open, close, volume: amounts }, bottom, height) {

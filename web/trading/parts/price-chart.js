@@ -3,6 +3,7 @@
 import { INTERVALS, Candles, columns } from '../candles.js';
 import { Drawings } from '../chart/drawings.js';
 import { INDICATORS } from '../chart/indicators.js';
+import { isLine } from '../chart/line.js';
 import { Marks } from '../chart/marks.js';
 import { RECENT_MINUTES, STANDARD_INTERVAL, simulatedInterval } from '../chart/opening-interval.js';
 import { candleOptions, depthData, depthOptions, priceShare, rounded, startOf } from '../chart/options.js';
@@ -133,6 +134,7 @@ export class PriceChart extends Part {
     write(this.other, this.kind);
     this.back = 0;
     this.stretch = 1;
+    this.isLine = false;
     this.reset();
     const { symbol } = this.market;
     const isWanted = this.kind !== DEPTH && symbol;
@@ -213,7 +215,8 @@ export class PriceChart extends Part {
     this.count = Math.min(this.shown ?? FEW, Math.max(seconds === 1 ? FEWEST : FEW, this.list.length + 6));
     // The newest candle stays at the right, unless one looks back.
     const end = all.times.at(-1) + seconds * (4 - Math.round(this.back));
-    this.scene = { columns: all, seconds, span: [end - seconds * this.count, end], stretch: this.stretch, decimals: this.market.terms?.priceDecimals,
+    this.isLine = this.list.length > 0 && isLine(all, seconds, this.isLine);
+    this.scene = { columns: all, seconds, isLine: this.isLine, span: [end - seconds * this.count, end], stretch: this.stretch, decimals: this.market.terms?.priceDecimals,
       tick: Number(this.market.terms?.tick_size),
       marks: this.list.length ? this.marks.list(this.list.at(-1)) : [],
       hasVolume: this.chosen.includes(VOLUME), fills: this.holdings.fills, drawings: this.drawings.shown(this.point()),
