@@ -25,7 +25,7 @@ export class OrderTicket extends Part {
     const { market, account, session } = this;
     const { form, funding, protection } = this.controls;
     form.hidden = true;
-    this.append(this.signIn, form);
+    this.append(form, this.signIn);
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       this.send();
@@ -38,13 +38,14 @@ export class OrderTicket extends Part {
 
     this.watch(market, 'book ticker symbols');
     this.watch(account, 'change');
+    this.watch(session, 'mode');
     session.on('change', () => this.onSessionChange());
     market.on('symbol', () => this.dispatch({ kind: 'market' }));
     market.on('terms', () => this.dispatch({ kind: 'terms' }));
     market.on('book ticker trades', () => this.lacksPrice && this.dispatch({ kind: 'prices' }));
     market.on('take', this.onLevel.bind(this));
     market.on('protect', this.onProtect.bind(this));
-    market.on('invite', () => this.focusOn(session.isOpen ? '#ticket-price' : 'input, button'));
+    market.on('invite', () => this.focusOn(session.isOpen ? '#ticket-price' : 'sign-in button'));
     // Phones discard a hidden page without a pagehide event.
     addEventListener('pagehide', () => this.save());
     document.addEventListener('visibilitychange', () => this.save());
@@ -53,7 +54,7 @@ export class OrderTicket extends Part {
   /** @returns {import('../ticket/types.js').Context} */
   get context() {
     const { market, account, session } = this;
-    return { market, account, isTestAccount: Boolean(session.account), now: Date.now() };
+    return { market, account, isTestAccount: Boolean(session.account), isVisitor: !session.isOpen, now: Date.now() };
   }
 
   get lacksPrice() {
@@ -116,7 +117,8 @@ export class OrderTicket extends Part {
   restore() {
     this.isRestored = true;
     const saved = JSON.parse(recall(STORAGE_KEY, 'sessionStorage') ?? '{}');
-    if (saved.owner === this.owner) {
+    // An order that was begun before logging in is newer than the saved one.
+    if (saved.owner === this.owner && !this.state.isBegun) {
       this.dispatch({ kind: 'restore', saved });
     }
   }
@@ -124,11 +126,15 @@ export class OrderTicket extends Part {
   draw() {
     const { session, market, controls } = this;
     this.signIn.hidden = session.isOpen;
-    controls.form.hidden = !session.isOpen || !market.terms;
+    // Until the exchange has told its mode, a customer cannot be told from a visitor.
+    const isVisitor = !session.isOpen && session.developmentMode !== null;
+    this.classList.toggle('visitor', isVisitor);
+    controls.form.hidden = !(session.isOpen || isVisitor) || !market.terms;
+    controls.share.disabled = isVisitor;
     if (controls.form.hidden) {
       return;
     }
-    if (!this.isRestored) {
+    if (session.isOpen && !this.isRestored) {
       this.restore();
     }
     renderReview(controls, review(this.state, this.context), this.isSending);
@@ -140,6 +146,10 @@ export class OrderTicket extends Part {
 
   async send() {
     if (this.isSending) {
+      return;
+    }
+    if (!this.session.isOpen) {
+      this.focusOn('sign-in button');
       return;
     }
     const { form, fields, submit } = this.controls;

@@ -17,18 +17,14 @@ export class SignIn extends Part {
     const { developmentMode } = this.session;
     if (developmentMode !== null && this.mode !== developmentMode) {
       this.mode = developmentMode;
-      this.replaceChildren(...(developmentMode ? this.welcome() : [h('h2', {}, t`Log in to trade`)]));
-      this.addLogIn(developmentMode);
+      this.replaceChildren(...(developmentMode ? this.welcome() : [h('button', { type: 'button', class: 'submit', onclick: () => showLogIn(this) }, t`Log in to trade`)]));
+      this.addSignUp(developmentMode);
     }
   }
 
-  async addLogIn(developmentMode) {
-    const offered = await this.session.offered;
-    if (offered.sign_up) {
-      this.append(h('button', { type: 'button', class: !developmentMode && 'submit', onclick: showSignUp }, t`Sign up`));
-    }
-    if (offered.log_in || !developmentMode) {
-      this.append(h('button', { type: 'button', onclick: () => showLogIn(this) }, t`Log in`));
+  async addSignUp(developmentMode) {
+    if (!developmentMode && (await this.session.offered).sign_up) {
+      this.append(h('button', { type: 'button', onclick: showSignUp }, t`Sign up`));
     }
   }
 
@@ -37,8 +33,7 @@ export class SignIn extends Part {
       this.session.useTestAccount(FIRST_ACCOUNT);
       document.querySelector('#ticket').focus();
     };
-    return [h('h2', {}, t`Try the exchange`),
-      h('p', {}, t`This exchange is in development mode. A test account has plenty of play money.`),
-      h('button', { class: 'submit buy', type: 'button', id: 'start', onclick: start }, t`Start trading`)];
+    return [h('button', { class: 'submit', type: 'button', id: 'start', onclick: start }, t`Start trading`),
+      h('p', {}, t`This exchange is in development mode. A test account has plenty of play money.`)];
   }
 }

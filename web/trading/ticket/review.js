@@ -32,7 +32,9 @@ export function review(state, context) {
   const cost = request && rates && outlook(request.order, market, account);
 
   const rows = account.subAccount ? [[t`Sub-account`, account.subAccount]] : [];
-  rows.push([t`Available`, `${money(text(available), paying)} ${paying}`, show(text(available))]);
+  if (!context.isVisitor) {
+    rows.push([t`Available`, `${money(text(available), paying)} ${paying}`, show(text(available))]);
+  }
   if (cost) {
     rows.push(...cost.rows, ...exitRows(request, decimalsOf(terms.tick_size)));
   } else if (rates) {

@@ -63,6 +63,7 @@ export interface Context {
   market: MarketFacts;
   account: AccountFacts;
   isTestAccount: boolean;
+  isVisitor?: boolean;
   now: number;
 }
 
