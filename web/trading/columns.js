@@ -81,11 +81,13 @@ export const closedOrderColumns = (market) => [when('updated_at'), MARKET, SIDE,
 export const fillColumns = (market) => [when('time'), MARKET, SIDE, limit(market), QUANTITY, worth(t`Value`, 'quote_quantity'), FEE,
   words(t`Role`, ({ role }) => ROLES[role]), ORDER];
 
-export const ENTRIES = [when('time'), words(t`Type`, (entry) => (isRebate(entry) ? t`Maker rebate` : KINDS[entry.kind] ?? entry.kind)), words(t`Asset`, ({ asset }) => asset),
-  { name: t`Amount`, text: ({ amount }) => amount, nodes: ({ amount, asset }) => changeNodes(amount, { asset }) },
-  words(t`Details`, detailsOf, { isLong: true })];
+export const entryKind = (entry) => (isRebate(entry) ? t`Maker rebate` : KINDS[entry.kind] ?? entry.kind);
 
-function detailsOf(entry) {
+export const ENTRIES = [when('time'), words(t`Type`, entryKind), words(t`Asset`, ({ asset }) => asset),
+  { name: t`Amount`, text: ({ amount }) => amount, nodes: ({ amount, asset }) => changeNodes(amount, { asset }) },
+  words(t`Details`, entryDetails, { isLong: true })];
+
+export function entryDetails(entry) {
   const said = [...new Set([entry.label, entry.reference].filter(Boolean))].join(' · ');
   return entry.symbol ?? (said || (entry.withdrawal_id ?? entry.transfer_id ?? entry.deposit_id?.slice(0, 16) ?? '–'));
 }

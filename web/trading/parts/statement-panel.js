@@ -1,11 +1,13 @@
-// The balances at the start and at the end of a period, and the files that explain the difference.
+// The balances at the start and at the end of a period, and the files and the printout that explain the difference.
 
 import { changeNodes } from '../amount-cell.js';
 import { assetColumn, balanceColumn } from '../columns.js';
 import { text, units } from '../decimal.js';
-import { Part, h, write } from '../dom.js';
+import { Part, h, notify, write } from '../dom.js';
 import { download, fileButton } from '../download.js';
 import { isReversed, localDay, localZone, queryOf } from '../period.js';
+import { readStatement } from '../statement/read.js';
+import { statementSheet } from '../statement/sheet.js';
 import { Table } from '../table.js';
 import { locale, t } from '../texts.js';
 
@@ -22,6 +24,9 @@ function captionOf({ from, through }) {
   return `${days.join(' – ')} (${localZone()})`;
 }
 
+/** Phones print after `print()` has returned, so the sheet stays until the page shows something else. */
+const discardSheet = () => document.querySelector('#sheet')?.remove();
+
 export class StatementPanel extends Part {
   /** @type {import('../period.js').Period} Set by the history page. */
   period = { from: '', through: '' };
@@ -29,6 +34,7 @@ export class StatementPanel extends Part {
   lines = [];
   note = '';
   caption = h('span');
+  printButton = h('button', { type: 'button', id: 'print', class: 'small file', onclick: () => this.print() }, t`Print`);
   isSeen = false;
   requests = 0;
   table = new Table(
@@ -53,11 +59,15 @@ export class StatementPanel extends Part {
       { class: 'files' },
       fileButton(t`Balances as CSV`, () => download(session, 'balances', this.period)),
       fileButton(t`All entries as CSV`, () => download(session, 'statement', this.period, { balances: true })),
+      this.printButton,
     );
     this.append(h('div', { class: 'filters' }, this.caption, files), this.table.element);
     this.table.scrollWith(this.closest('.page'));
     this.closest('history-page')?.addEventListener('period', () => this.ask());
     session.on('change', () => this.ask());
+    this.closest('history-page')?.addEventListener('period', discardSheet);
+    session.on('change', discardSheet);
+    addEventListener('route', discardSheet);
     this.market.on('assets', () => this.table.refresh());
     new ResizeObserver(() => this.isSeen !== this.offsetWidth > 0 && this.ask()).observe(this);
   }
@@ -75,6 +85,33 @@ export class StatementPanel extends Part {
       .catch((/** @type {Error} */ error) => error);
     if (request === this.requests) {
       this.present(balances, message);
+    }
+  }
+
+  async print() {
+    const { api, account, session, period, printButton } = this;
+    const whose = session.name;
+    printButton.disabled = true;
+    try {
+      if (isReversed(period)) {
+        throw new Error(t`The first day is after the last day.`);
+      }
+      const statement = await readStatement(api, period);
+      if (whose === session.name && period === this.period && this.isSeen) {
+        const about = { holder: session.person && session.email, subAccount: account.subAccount };
+        discardSheet();
+        document.body.append(statementSheet(statement, { ...about, period: captionOf(period) }));
+        // The title heads each sheet and names the PDF file. Otherwise it is a market's price.
+        const { title } = document;
+        document.title = `${t`Statement`} ${statement.account}`;
+        window.print();
+        document.title = title;
+      }
+    } catch (error) {
+      const { message } = /** @type {Error} */ (error);
+      notify(t`Not printed: ${message}`, 'error');
+    } finally {
+      printButton.disabled = false;
     }
   }
 
