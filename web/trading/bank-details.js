@@ -1,9 +1,10 @@
 // Finds the values in an operator's deposit instructions that a customer pastes into a bank's form.
 
 const NAMES = /IBAN|BIC ?\/ ?SWIFT|SWIFT ?\/ ?BIC|BIC|SWIFT|Sort code|Routing number|Account number/.source;
-/** Any short label ends with a colon. The usual ones need none. */
-const LABEL = new RegExp(`^(?:[^:：]{1,40}(?::\\s+|：\\s*)|(?:${NAMES})(?: code)?(?::\\s*|\\s+))`, 'i');
-const BEFORE_NEXT_DETAIL = new RegExp(`\\r?\\n|\\s*[,;|·]\\s*(?=(?:${NAMES})\\b)`, 'i');
+/** A usual label needs no colon before a number or a BIC. "Swift Payments Ltd" has no label. */
+const USUAL_LABEL = `(?:${NAMES})(?: code)?(?::\\s*|\\s+(?=[a-z]{0,2}\\d|[a-z\\d]{8,11}\\s*(?:$|[,;|·])))`;
+const LABEL = new RegExp(`^(?:${USUAL_LABEL}|[^:：]{1,40}(?::\\s+|：\\s*))`, 'i');
+const BEFORE_NEXT_DETAIL = new RegExp(`\\r?\\n| *[,;|·] *(?=${USUAL_LABEL})`, 'im');
 
 /**
  * @typedef {object} Detail
