@@ -2,8 +2,8 @@
 
 const RECENT_CANDLES = 120;
 /** The two shares of dashes are far apart, so that the chart does not flicker between its forms. */
-const LINE_FROM = 0.4;
-const CANDLES_BELOW = 0.15;
+const LINE_FROM = 0.2;
+const CANDLES_BELOW = 0.05;
 
 /**
  * Longer intervals are always candles, because traders read their highs and lows.

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { digitsOf, listed } from '../../../../trading/balances.js';
+import { isLine } from '../../../../trading/chart/line.js';
 import { simulatedInterval } from '../../../../trading/chart/opening-interval.js';
 import { listingNotice, stateOf } from '../../../../trading/market-state.js';
 import { askFor, isReversed, isWithin, periodOf, queryOf } from '../../../../trading/period.js';
@@ -105,4 +106,18 @@ test('simulated traders are shown in seconds until they have traded in enough mi
   const hour = (traded) => Array.from({ length: 60 }, (_, minute) => ({ volume: minute < traded ? '1.5' : '0' }));
 
   assert.deepEqual([[], hour(39), hour(40)].map(simulatedInterval), ['1s', '1s', '1m']);
+});
+
+test('a chart of seconds is a line while many candles have a single price, and does not flicker', () => {
+  /** @type {(dashes: number) => {high: number[], low: number[]}} */
+  const candles = (dashes) => ({
+    high: Array(100).fill(2),
+    low: Array.from({ length: 100 }, (_, index) => (index < dashes ? 2 : 1)),
+  });
+  /** @type {(wasLine: boolean) => boolean[]} */
+  const forms = (wasLine) => [90, 10, 2].map((dashes) => isLine(candles(dashes), 1, wasLine));
+
+  assert.deepEqual(forms(false), [true, false, false]);
+  assert.deepEqual(forms(true), [true, true, false]);
+  assert.equal(isLine(candles(100), 60, true), false);
 });
