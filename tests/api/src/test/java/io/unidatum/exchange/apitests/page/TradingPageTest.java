@@ -29,6 +29,10 @@ class TradingPageTest {
 
     @Nested
     @Slow
+    class Visitors extends PageVisitorCases {}
+
+    @Nested
+    @Slow
     class Exits extends PageExitCases {}
 
     @Nested
