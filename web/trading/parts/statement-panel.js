@@ -34,7 +34,11 @@ export class StatementPanel extends Part {
   lines = [];
   note = '';
   caption = h('span');
-  printButton = h('button', { type: 'button', id: 'print', class: 'small file', onclick: () => this.print() }, t`Print`);
+  printButton = h(
+    'button',
+    { type: 'button', id: 'print', class: 'small file', onclick: () => this.print() },
+    t`Print`,
+  );
   isSeen = false;
   requests = 0;
   table = new Table(
@@ -98,7 +102,7 @@ export class StatementPanel extends Part {
       }
       const statement = await readStatement(api, period);
       if (whose === session.name && period === this.period && this.isSeen) {
-        const about = { holder: session.person && session.email, subAccount: account.subAccount };
+        const about = { holder: session.key ? null : session.title, subAccount: account.subAccount };
         discardSheet();
         document.body.append(statementSheet(statement, { ...about, period: captionOf(period) }));
         // The title heads each sheet and names the PDF file. Otherwise it is a market's price.

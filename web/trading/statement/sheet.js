@@ -1,11 +1,14 @@
 // Lays a statement out for paper. The screen never shows it.
 
 import { entryDetails, entryKind } from '../columns.js';
-import { showIn, signedIn, text, units } from '../decimal.js';
+import { centsOf, decimalsOf, showIn, signedIn, text, units } from '../decimal.js';
 import { h } from '../dom.js';
 import { locale, t } from '../texts.js';
 
 /** @typedef {import('./read.js').Section} Section */
+
+/** A decimal sign is about half as wide as a digit. */
+const POINT_WIDTH = 0.5;
 
 const moments = new Intl.DateTimeFormat(locale, {
   numberingSystem: 'latn',
@@ -58,12 +61,13 @@ function summary(sections) {
 
 /** @param {Section} section */
 function entriesOf({ asset, opening, closing, entries }) {
+  const amountCell = aligner(asset, [opening, ...entries.map(({ amount }) => amount)]);
   const rows = entries.map((entry) => [
     moments.format(new Date(entry.time)),
     entryKind(entry),
     [entryDetails(entry), entry.trade_id].filter(Boolean).join(' · '),
-    signedIn(entry.amount, asset),
-    showIn(entry.balance, asset),
+    amountCell(signedIn, entry.amount),
+    amountCell(showIn, entry.balance),
   ]);
   // The heads name the asset, because they are repeated on every sheet.
   return table(
@@ -71,21 +75,42 @@ function entriesOf({ asset, opening, closing, entries }) {
     [t`Time`, t`Type`, t`Details`],
     [`${t`Amount`} (${asset})`, `${t`Balance`} (${asset})`],
     [
-      ['', '', t`Opening balance`, '', showIn(opening, asset)],
+      ['', '', t`Opening balance`, '', amountCell(showIn, opening)],
       ...rows,
-      ['', '', t`Closing balance`, '', showIn(closing, asset)],
+      ['', '', t`Closing balance`, '', amountCell(showIn, closing)],
     ],
   );
+}
+
+/**
+ * Returns a function that writes amounts with their decimal signs one below the other. It pads with space, not zeros.
+ *
+ * @param {string} asset
+ * @param {string[]} amounts The one with the most decimals decides the padding.
+ * @returns {(format: typeof signedIn, amount: string) => HTMLElement}
+ */
+function aligner(asset, amounts) {
+  /** @param {string} amount */
+  const widthOf = (amount) => {
+    const decimals = Math.max(centsOf(asset), decimalsOf(amount));
+    return decimals && decimals + POINT_WIDTH;
+  };
+  const widest = Math.max(...amounts.map(widthOf));
+  return (format, amount) => {
+    const cell = h('span', {}, format(amount, asset));
+    cell.style.paddingRight = `${widest - widthOf(amount)}ch`;
+    return cell;
+  };
 }
 
 /**
  * @param {string} caption
  * @param {string[]} wordHeads
  * @param {string[]} numberHeads
- * @param {string[][]} rows
+ * @param {(string | HTMLElement)[][]} rows
  */
 function table(caption, wordHeads, numberHeads, rows) {
-  /** @type {(tag: string, cells: string[]) => HTMLElement} */
+  /** @type {(tag: string, cells: (string | HTMLElement)[]) => HTMLElement} */
   const row = (tag, cells) =>
     h('tr', {}, ...cells.map((cell, at) => h(tag, { class: at < wordHeads.length && 'words' }, h('bdi', {}, cell))));
   return h(
