@@ -50,9 +50,6 @@ export function show(amount, minDecimals = 0) {
   return sign + whole.format(BigInt(digits.replace('-', ''))) + (decimals && point + decimals);
 }
 
-/** Currencies and their tokens, which people count in cents. */
-const IN_CENTS = /USD|EUR|GBP|CHF|JPY|CNY|TRY|BRL|MXN|AED|DAI/;
-
 /** The decimals that are written even if they are zeros. */
 export const centsOf = (asset) => currencyDecimals(asset) ?? 0;
 
@@ -70,8 +67,8 @@ export const signedIn = (amount, asset) => `${toneOf(amount) === 'up' ? '+' : ''
 
 /** The decimals that people read of an amount of this asset. What is less than a cent keeps all. */
 export function readable(size, asset) {
-  const decimals = IN_CENTS.test(asset) ? 2 : size >= 1_000n * ONE ? 4 : size >= ONE ? 6 : DECIMALS;
-  return size > 0n && size < ONE / 100n ? DECIMALS : decimals;
+  const decimals = currencyDecimals(asset) ?? (size >= 1_000n * ONE ? 4 : size >= ONE ? 6 : DECIMALS);
+  return size > 0n && size < 10n ** BigInt(DECIMALS - decimals) ? DECIMALS : decimals;
 }
 
 /** An amount with those decimals. It is cut, not rounded, so that nobody seems to have more than there is. */

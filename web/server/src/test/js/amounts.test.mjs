@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { showIn, signedIn } from '../../../../trading/decimal.js';
+import { money, moneyAtMost, showIn, signedIn, units } from '../../../../trading/decimal.js';
 
 test("an amount has its currency's decimals", () => {
   assert.equal(showIn('250.5', 'USD'), '250.50');
@@ -20,4 +20,14 @@ test('an amount keeps every digit that it has', () => {
     ['-0.00000001', '0', '0.999'].map((amount) => signedIn(amount, 'USD')),
     ['−0.00000001', '0.00', '+0.999'],
   );
+});
+
+test("a summary is cut to its currency's decimals, unless nothing would be left", () => {
+  assert.deepEqual(
+    ['USD', 'CAD', 'JPY', 'KWD', 'BTC'].map((asset) => money('1500.98765', asset)),
+    ['1,500.98', '1,500.98', '1,500', '1,500.987', '1,500.9876'],
+  );
+  assert.equal(money('0.004', 'USD'), '0.004');
+  assert.equal(money('0.4', 'JPY'), '0.4');
+  assert.equal(moneyAtMost(units('1500.01'), 'JPY'), '1,501');
 });
