@@ -123,7 +123,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         approve("gil, ");
         browser.awaitText("#notices", "The withdrawal " + (first + 2) + " is accepted");
         browser.click("#to-money");
-        awaitRow("withdrawal " + (first + 2) + " Accepted gil");
+        awaitRow("withdrawal " + (first + 2) + " Accepted gil 500.00 USD of account 1005");
         Awaitility.await()
                 .until(() ->
                         exchange.number("SELECT count(transaction_id) FROM withdrawals WHERE account_id = 1005") == 1);

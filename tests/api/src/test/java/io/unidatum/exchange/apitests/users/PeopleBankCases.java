@@ -9,11 +9,13 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -24,6 +26,15 @@ abstract class PeopleBankCases extends PeopleExchange {
     private static final String IBAN = "DE89370400440532013000";
     private static final String TYPED = "de89 3704 0044 0532 0130 00";
     private static final String WITHDRAWALS = "/api/v1/account/withdrawals";
+
+    /** The settlement service lists withdrawals, and this exchange runs without it. */
+    private static final String LIST_PAID_WITHDRAWAL = """
+            const withdrawals = [{ withdrawal_id: '1', asset: 'USD', amount: '250.5', address: '%s', network: null,
+              status: 'completed', reference: 'wire-1', transaction_id: 'e6'.repeat(32), requested_at: new Date() }];
+            const send = fetch;
+            window.fetch = async (path, init) =>
+              String(path).includes('/withdrawals') ? Response.json({ withdrawals }) : send(path, init);
+            """;
 
     @BeforeEach
     void openWithdrawals() throws SQLException {
@@ -104,6 +115,11 @@ abstract class PeopleBankCases extends PeopleExchange {
                 .isEqualTo(CustomerReference.of(Long.parseLong(person.account())));
         assertThat(browser.findings("dialog")).isEmpty();
         browser.saveScreenshot("bank-deposit");
+        browser.run("window.copied = []; navigator.clipboard.writeText = async (text) => copied.push(text)");
+        browser.click("[aria-label^='Copy IBAN']");
+        browser.click("[aria-label^='Copy RF']");
+        assertThat(browser.run("return copied"))
+                .isEqualTo(List.of(IBAN, CustomerReference.of(Long.parseLong(person.account()))));
         browser.press(Keys.ESCAPE);
 
         browser.click("[aria-label='Withdraw USD']");
@@ -149,6 +165,53 @@ abstract class PeopleBankCases extends PeopleExchange {
         await().until(() -> number("SELECT count(*) FROM withdrawals WHERE address = '123456789'"
                         + " AND beneficiary = 'Zoe Miller, routing number 021000021'")
                 == 1);
+    }
+
+    @Test
+    @Slow
+    @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+    void shouldListABankWithdrawalWithoutAHashAndPrintItInAStatement() {
+        final Person person = signUp("printer@example.com");
+        person.receive(USD, 1_000 * UNIT + 1);
+        final String body = "{\"asset\":\"USD\",\"amount\":250.5,\"address\":\"%s\"}".formatted(IBAN);
+        final long id = Long.parseLong(person.here().post(WITHDRAWALS, body).text("withdrawal_id"));
+        books.awaitWritten(exchange.commit(paid(Long.parseLong(person.account()), id, "wire-1")));
+        final Browser browser = PeopleBrowserCases.visit("/#/history", "en", person);
+        browser.awaitText("account-menu", "printer@example.com");
+        browser.run(LIST_PAID_WITHDRAWAL.formatted(IBAN));
+        browser.click("#tab-withdrawals");
+        browser.awaitText("#panel-withdrawals", "250.50 USD completed – " + IBAN + " · wire-1 –");
+        assertThat(browser.text("#panel-withdrawals")).doesNotContain("Copy");
+
+        browser.run("window.print = () => (window.hasPrinted = true)");
+        browser.click("#tab-statement");
+        browser.click("#print");
+        await().until(() -> browser.run("return window.hasPrinted") != null);
+
+        assertThat(browser.printedText())
+                .startsWith("Exchange localhost:" + PORT + " Statement Account holder printer@example.com")
+                .containsPattern("Account number " + person.account() + " Period .+ – .+ Issued")
+                .containsSubsequence(
+                        "Opening balance 0.00",
+                        "+1,000.00000001 1,000.00000001",
+                        "Withdrawal wire-1 −250.50 749.50000001",
+                        "Closing balance 749.50000001")
+                .doesNotContain("CSV");
+        assertThat(browser.text("body")).doesNotContain("Account holder");
+        browser.click("#tab-funds");
+        browser.awaitText("#balances", "749.50000001");
+        assertThat(browser.printedText()).doesNotContain("Account holder");
+    }
+
+    private static TestCommands.Command paid(final long account, final long withdrawalId, final String reference) {
+        return TestCommands.encode(account, command -> command.endWithdrawalWithReference()
+                .withdrawalId(withdrawalId)
+                .networkFee(0)
+                .state(WithdrawalState.COMPLETED)
+                .reason("paid")
+                .reference(reference)
+                .transactionId()
+                .w0(1));
     }
 
     private static void instruct(final String text) throws SQLException {
