@@ -24,8 +24,10 @@ export const isToBank = (asset, address = '') => isCurrency(asset) || (/\s/.test
  *
  * @param {Omit<import('./types.js').Payment, 'kind' | 'id' | 'time' | 'amount' | 'status'>} payment
  */
-export function chainTransaction({ asset, address = '', network, beneficiary, transaction_id: transaction }) {
-  const isBankAccount = beneficiary || (isCurrency(asset) && (IBAN.test(address) || ACCOUNT_NUMBER.test(address)));
+export function chainTransaction({ asset, address, network, beneficiary, transaction_id: transaction }) {
+  const isAccountNumber = address && (IBAN.test(address) || ACCOUNT_NUMBER.test(address));
+  const isBankAccount = beneficiary || (isCurrency(asset) && isAccountNumber);
+  // A deposit that an operator has booked has an empty address.
   return address === '' || (isBankAccount && !network) ? undefined : transaction;
 }
 

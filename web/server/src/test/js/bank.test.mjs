@@ -33,7 +33,7 @@ test("a reference fits a British bank's 18 characters", () => {
 });
 
 test('only a payment on a chain has a transaction', () => {
-  /** @type {(asset: string, address: string, more?: object) => string | undefined} */
+  /** @type {(asset: string, address?: string, more?: object) => string | undefined} */
   const shown = (asset, address, more) => chainTransaction({ asset, address, transaction_id: 'ab', ...more });
 
   assert.equal(shown('USD', 'DE89370400440532013000'), undefined);
@@ -42,5 +42,6 @@ test('only a payment on a chain has a transaction', () => {
   assert.equal(shown('BTC', ''), undefined);
   assert.equal(shown('USD', `0x${'12'.repeat(20)}`), 'ab');
   assert.equal(shown('USD', `0x${'12'.repeat(20)}`, { network: 'ethereum', beneficiary: 'Zoe' }), 'ab');
+  assert.equal(shown('USD', undefined, { network: 'ethereum' }), 'ab');
   assert.equal(shown('LTC', 'LM2WMpR1Rp6j3Sa59cMXMs1SPzj9eXpGc1', { reference: 'custody-7' }), 'ab');
 });
