@@ -9,7 +9,7 @@ import { accountActions } from './customers.js';
 import { firm } from './firm.js';
 import { SLOW_MS, live, refresh } from './live.js';
 import { endings } from './money.js';
-import { accountLink, amount, button, capital, copyable, facts, figure, hint, label, menu, section, table, timeOf } from './table.js';
+import { accountLink, amount, button, capital, copyable, facts, figure, figureWithAsset, hint, label, menu, section, table, timeOf } from './table.js';
 import { requests, verdicts } from './waiting.js';
 
 const PAGE = 50;
@@ -64,7 +64,7 @@ const orders = (account, sought) => [
 ];
 
 const fills = (account, sought) => [section('Fills', paged(account, 'fills', (rows) => table('Fills', ['Trade', 'Time', 'Market', 'Side', '#Price', '#Quantity', '#Fee', 'As', 'Order'], rows.map((row) => [
-  marked(row.id, sought), timeOf(row.time), row.symbol, side(row.side), amount(row.price), amount(row.quantity), amount(row.fee, row.symbol.split('/')[1]), row.role,
+  marked(row.id, sought), timeOf(row.time), row.symbol, side(row.side), amount(row.price), amount(row.quantity), figureWithAsset(row.fee, row.symbol.split('/')[1]), row.role,
   h('a', { href: `#customer/${account}/orders/${row.order_id}` }, row.order_id)])), sought))];
 
 function access(account, sought) {
@@ -82,7 +82,7 @@ function limits(account) {
   const most = (value) => (Number(value) === 0 ? 'no limit' : amount(value));
   return [now(account, (state) => [
     section(['Terms', button(offer('Change terms', 'set-account', { ACCOUNT: account }))], facts('sums', [['Fee tier', state.fee_tier],
-      state.volume && ['Tier by volume', state.earned_tier ?? 'none'], state.volume && ['The firm’s 30-day volume', amount(state.volume, state.volume_asset)],
+      state.volume && ['Tier by volume', state.earned_tier ?? 'none'], state.volume && ['The firm’s 30-day volume', figureWithAsset(state.volume, state.volume_asset)],
       ['Open orders, at most', state.max_open_orders || 'the exchange’s limit'], ['Orders per second, at most', most(state.max_orders_per_second)]])),
     section(['Risk limits', !state.name && button(offer('Set risk limits', 'account-limits', { ACCOUNT: account }))], table('Risk limits', ['Market', '#Largest order', '#Largest value', '#Largest position', ''],
       state.limits.map((row) => [row.symbol || (state.limits.length > 1 ? 'All others' : 'All'), most(row.quantity), most(row.notional), most(row.position),

@@ -3,12 +3,12 @@
 import { h } from '../dom.js';
 import { offer } from './actions.js';
 import { accountActions } from './customers.js';
-import { accountLink, amount, button, hint, label, menu, section, table } from './table.js';
+import { accountLink, button, figureWithAsset, hint, label, menu, section, table } from './table.js';
 
 export function firm({ firm: accounts }) {
   const [{ account: master }] = accounts;
   const row = (each) => [accountLink(each.account), each.name ? h('bdi', {}, each.name) : 'Master account', label(each.status), each.open_orders,
-    each.balances.map(({ asset, total }) => h('div', {}, amount(total, asset))),
+    each.balances.map(({ asset, total }) => h('div', {}, figureWithAsset(total, asset))),
     menu(`member ${each.account}`, each.name && offer('Rename', 'sub-account', { ACCOUNT: master, '--rename': each.account }, { start: { NAME: each.name } }),
       ...accountActions(each))];
   return section(['Accounts of the firm', button(offer('New sub-account', 'sub-account', { ACCOUNT: master }, { only: ['NAME'] }))],

@@ -2,13 +2,13 @@
 
 import { show } from '../decimal.js';
 import { h } from '../dom.js';
-import { amount, figure, table } from './table.js';
+import { figure, figureWithAsset, table } from './table.js';
 
 /**
  * A row of the report, with the columns of its CSV file.
  * @typedef {Record<string, string>} Row
  * @typedef {'day' | 'asset' | 'market'} Grouping
- * @typedef {[heading: string, cell: (row: Row) => string | null]} Column
+ * @typedef {[heading: string, cell: (row: Row) => string | HTMLElement | null]} Column
  */
 
 /** @type {(heading: string, name: string) => Column} */
@@ -18,7 +18,10 @@ const plain = (heading, name) => [`#${heading}`, (row) => show(row[name])];
 const inAsset = (heading, name) => [`#${heading}`, (row) => figure(row[name], row.asset)];
 
 /** @type {(heading: string, name: string, side: 0 | 1) => Column} */
-const inMarket = (heading, name, side) => [`#${heading}`, (row) => amount(row[name], row.market.split('/')[side])];
+const inMarket = (heading, name, side) => [
+  `#${heading}`,
+  (row) => figureWithAsset(row[name], row.market.split('/')[side]),
+];
 
 /** @type {Column} */
 export const DAY = ['Day', (row) => row.day];
@@ -33,7 +36,7 @@ export const COLUMNS = {
     inAsset('Rebates', 'rebates'),
     inAsset('Withdrawal fees', 'withdrawal_fees'),
     inAsset('Network fees', 'network_fees'),
-    ['#Revenue', (row) => amount(row.revenue, row.asset)],
+    ['#Revenue', (row) => figureWithAsset(row.revenue, row.asset)],
     plain('Active customers', 'active_customers'),
   ],
   market: [

@@ -5,7 +5,7 @@ import { offer } from './actions.js';
 import { ask } from './ask.js';
 import { SLOW_MS, live } from './live.js';
 import { COLUMNS, DAY, problems, reportTable } from './revenue-tables.js';
-import { amount, button, capital, hint, section, table } from './table.js';
+import { button, capital, figureWithAsset, hint, section, table } from './table.js';
 
 /**
  * @typedef {import('./revenue-tables.js').Row} Row
@@ -20,7 +20,7 @@ const KEEP_FILE_MS = 60_000;
 function uncollected({ source, asset, amount: all }) {
   const item = offer('Collect', 'collect-fees', { FEES: source, ASSET: asset }, { start: { AMOUNT: all } });
   const id = `collect-${source}-${asset.toLowerCase()}`;
-  return [asset, `${capital(source)} fees`, amount(all, asset), button(item && { ...item, id }, 'small')];
+  return [asset, `${capital(source)} fees`, figureWithAsset(all, asset), button(item && { ...item, id }, 'small')];
 }
 
 /** @param {Parameters<typeof uncollected>[0][]} rows */

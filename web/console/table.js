@@ -1,6 +1,7 @@
 // Tables, labels and menus from data.
 
-import { showIn, time } from '../decimal.js';
+import { digitsOf } from '../balances.js';
+import { DECIMALS, showIn, time, trimmed } from '../decimal.js';
 import { copy, h } from '../dom.js';
 import { duration } from '../status/words.js';
 
@@ -13,13 +14,26 @@ const TONES = {
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 export const timeOf = (ms) => (ms ? time(new Date(ms).toISOString()) : null);
 export const ageOf = (ms) => (Date.now() - ms < 60_000 ? 'just now' : `${duration(Date.now() - ms - ((Date.now() - ms) % 60_000))} ago`);
+export const amount = (value, asset) => (value === null || value === undefined ? null : `${showIn(value, asset ?? '')}${asset ? ` ${asset}` : ''}`);
+
 /**
- * Writes an amount for a row that names its asset elsewhere.
+ * Writes an amount for a row that names its asset elsewhere. Digits beyond a currency's decimals are dimmed.
  *
- * @type {(value: string | null | undefined, asset?: string) => string | null}
+ * @param {string | null | undefined} value
+ * @param {string} asset
+ * @returns {HTMLElement | null}
  */
-export const figure = (value, asset = '') => (value === null || value === undefined ? null : showIn(value, asset));
-export const amount = (value, asset) => figure(value, asset)?.concat(asset ? ` ${asset}` : '') ?? null;
+export function figure(value, asset) {
+  if (value === null || value === undefined) {
+    return null;
+  }
+  const { main, fraction } = digitsOf(trimmed(value), { asset, decimals: DECIMALS });
+  return h('span', {}, main, fraction !== '' && h('span', { class: 'fraction' }, fraction));
+}
+
+/** @type {(value: string | null | undefined, asset: string) => HTMLElement | null} */
+export const figureWithAsset = (value, asset) => figure(value, asset) && h('span', {}, figure(value, asset), ` ${asset}`);
+
 export const hint = (...text) => h('p', { class: 'hint' }, ...text);
 
 /** A state in its colour. Red is for what stops something. */

@@ -54,13 +54,20 @@ export function show(amount, minDecimals = 0) {
 export const centsOf = (asset) => currencyDecimals(asset) ?? 0;
 
 /**
+ * Removes the zeros at the end of an amount's decimals.
+ *
+ * @type {(amount: string) => string}
+ */
+export const trimmed = (amount) => String(amount).replace(/(\.\d*?)0+$/, '$1');
+
+/**
  * Writes an amount with all its digits, and with at least its currency's decimals.
  *
  * @param {string | null | undefined} amount
  * @param {string} asset
  * @returns {string}
  */
-export const showIn = (amount, asset) => show(amount && String(amount).replace(/(\.\d*?)0+$/, '$1'), centsOf(asset));
+export const showIn = (amount, asset) => show(amount && trimmed(amount), centsOf(asset));
 
 /** @type {(amount: string, asset: string) => string} */
 export const signedIn = (amount, asset) => `${toneOf(amount) === 'up' ? '+' : ''}${showIn(amount, asset)}`;

@@ -20,7 +20,7 @@ abstract class ConsoleRevenueCases extends ConsoleCases {
         tradeOneBitcoin();
         exchange.execute("""
                 INSERT INTO revenue_trades
-                SELECT (now() AT TIME ZONE 'UTC')::date - ago, 2, 900, 1e9, notional, notional * 0.003, 0
+                SELECT (now() AT TIME ZONE 'UTC')::date - ago, 2, 900, 1e9, notional, notional * 0.003 + 1, 0
                 FROM generate_series(2, 20) ago,
                   LATERAL (SELECT (600000 - ago * 13000 + ago % 3 * 40000) * 1e8) v (notional);
                 INSERT INTO revenue_customers
@@ -33,6 +33,9 @@ abstract class ConsoleRevenueCases extends ConsoleCases {
 
         browser.click(BUSINESS + " a");
         awaitRow("BTC 1 0.003 0 0 0 0.003 BTC 2");
+        assertThat(browser.text("#view .fraction"))
+                .as("the dimmed digits beyond the cents")
+                .matches("\\d{6}");
         saveScreenshots("operators-revenue");
         browser.click("#by-market");
         awaitRow("DEC/BTC 1 1,000 DEC 1 BTC 0.003 BTC 2");
