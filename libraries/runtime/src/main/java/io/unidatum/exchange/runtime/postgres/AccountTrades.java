@@ -14,17 +14,25 @@ import java.util.stream.Collectors;
  * repeated in the query, so it must not contain a {@code ?}. Not thread safe.
  */
 public final class AccountTrades {
-    /** Skips through the index from each market's last trade to that of the next market. */
+    /**
+     * Skips through the index from market to market, and finds each market's head: its first trade in the range, in the
+     * direction of the query. A step aims at the next market's head. If it lands outside the range instead, the
+     * following step aims at the head of the market in which it landed.
+     */
     private static final String MARKETS = """
-            WITH RECURSIVE traded (account, market, last_trade) AS (
-              SELECT unnest($accounts)::bigint, 9223372036854775807, NULL::bigint
+            WITH RECURSIVE traded (account, market, head) AS (
+              SELECT unnest($accounts)::bigint, $start, NULL::bigint
               UNION ALL
               SELECT m.account, next.* FROM traded m CROSS JOIN LATERAL (
                 SELECT instrument_id, trade_id FROM trades
-                WHERE $role_account = m.account AND instrument_id < m.market$partitions
-                ORDER BY instrument_id DESC, trade_id DESC NULLS LAST LIMIT 1) next),
-            markets AS (SELECT * FROM traded WHERE last_trade >= $from$markets)
+                WHERE $role_account = m.account AND (instrument_id, trade_id) $step$partitions
+                ORDER BY instrument_id $way, trade_id $order LIMIT 1) next),
+            markets AS (SELECT * FROM traded WHERE head >= $from AND head < $before$markets)
             """;
+
+    private static final String STEP_UP = ">= (CASE WHEN m.head < $from THEN m.market ELSE m.market + 1 END, $from)";
+    private static final String STEP_DOWN =
+            "< (CASE WHEN m.head >= $before THEN m.market ELSE m.market - 1 END, $before)";
 
     private static final String OF_MARKET = """
             FROM $source WHERE $role_account = m.account AND instrument_id = m.market
@@ -41,9 +49,7 @@ public final class AccountTrades {
      * of that sample, so the final scans stop there.
      */
     private static final String FIRST = """
-            , heads AS (
-              SELECT *, row_number() OVER (ORDER BY head $way) AS place
-              FROM (SELECT account, market, $head AS head FROM markets m OFFSET 0) h WHERE head IS NOT NULL),
+            , heads AS (SELECT *, row_number() OVER (ORDER BY head $way) AS place FROM markets),
             sample AS (
               SELECT trade_id FROM heads m CROSS JOIN LATERAL (SELECT trade_id %s LIMIT ($limit) / m.place) t
               ORDER BY trade_id $way OFFSET ($limit) - 1 LIMIT 1),
@@ -56,8 +62,6 @@ public final class AccountTrades {
             (SELECT FROM unnest($accounts) AS m (account) CROSS JOIN LATERAL (
               SELECT FROM trades WHERE $role_account = m.account$partitions
               ORDER BY instrument_id, trade_id NULLS FIRST LIMIT 1) t)""";
-
-    private static final String HEAD = "(SELECT trade_id " + IN_RANGE + " LIMIT 1)";
 
     private final String accounts;
     private String source = "trades";
@@ -174,15 +178,11 @@ public final class AccountTrades {
      * @param limit the number of trades, which must be positive.
      */
     public String first(final Role role, final String columns, final boolean oldestFirst, final String limit) {
-        final String head = oldestFirst ? HEAD : "CASE WHEN last_trade < $before THEN last_trade ELSE " + HEAD + " END";
         final String bounds = oldestFirst
                 ? "$from, coalesce((TABLE sample) + 1, $before)"
                 : "coalesce((TABLE sample), $from), $before";
         return query(
-                FIRST.replace("$head", head)
-                        .replace("$bounds", bounds)
-                        .replace("$columns", columns)
-                        .replace("$limit", limit),
+                FIRST.replace("$bounds", bounds).replace("$columns", columns).replace("$limit", limit),
                 role,
                 oldestFirst);
     }
@@ -192,7 +192,9 @@ public final class AccountTrades {
     }
 
     private String filledIn(final String template, final Role role, final boolean oldestFirst) {
-        return template.replace("$way", oldestFirst ? "ASC" : "DESC")
+        return template.replace("$step", oldestFirst ? STEP_UP : STEP_DOWN)
+                .replace("$start", oldestFirst ? "-1::bigint" : Long.toString(Long.MAX_VALUE))
+                .replace("$way", oldestFirst ? "ASC" : "DESC")
                 .replace("$order", oldestFirst ? "NULLS FIRST" : "DESC NULLS LAST")
                 .replace("$accounts", accounts)
                 .replace("$source", source)
