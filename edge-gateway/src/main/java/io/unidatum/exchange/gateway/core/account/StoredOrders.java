@@ -20,7 +20,8 @@ final class StoredOrders {
     /**
      * Selects the state of orders at a sequence, or at their acceptance if that is later. Each order comes with the
      * sequence of its trigger if that is among the steps. An order that was stored by an earlier release has no first
-     * prices, and gets the earliest that are known.
+     * prices, and gets the earliest that are known. Fills are sought in every partition, so the search is skipped for
+     * the orders that were accepted after the sequence.
      */
     private static final String INITIAL_STATES = """
             SELECT o.*,
@@ -63,7 +64,8 @@ final class StoredOrders {
                 WHERE maker_order_id = o.order_id AND sequence <= ?
                 UNION ALL
                 SELECT quantity, notional, taker_fee FROM trades
-                WHERE taker_order_id = o.order_id AND sequence <= ?) fills) filled
+                WHERE taker_order_id = o.order_id AND sequence <= ? OFFSET 0) fills
+              WHERE o.accepted_sequence <= ?) filled
             """.replace("$columns", OrderRows.COLUMNS);
 
     /** Stands in for the table until the ledger adapter has been upgraded. */
@@ -74,7 +76,10 @@ final class StoredOrders {
             SELECT sequence FROM status_heads
             WHERE account_id = ? AND sequence > ? AND sequence <= ? AND order_id = ? AND status = 1 LIMIT 1""";
 
-    private static final int SEQUENCES = 6;
+    private static final int SEQUENCES = 7;
+
+    /** A statement's cost grows with its orders times the partitions, and must stay below the timeout. */
+    private static final int ORDERS_PER_STATEMENT = 1_000;
 
     private final OrderRows rows;
 
@@ -104,26 +109,32 @@ final class StoredOrders {
         }
 
         final Map<Long, OrderAsOf> orders = new HashMap<>();
-        initialStates(connection, triggers, after).each(row -> {
-            final OrderRecord latest = rows.order(row, List.of());
-            final boolean wasTriggered = triggers.get(latest.orderId()) == 0
-                    && isTriggeredBefore(connection, latest, firstSteps.get(latest.orderId()));
-            orders.put(latest.orderId(), new OrderAsOf(latest, row, wasTriggered));
-        });
+        final List<Long> ids = triggers.keySet().stream().sorted().toList();
+        for (int first = 0; first < ids.size(); first += ORDERS_PER_STATEMENT) {
+            final List<Long> some = ids.subList(first, Math.min(first + ORDERS_PER_STATEMENT, ids.size()));
+            initialStates(connection, some, triggers, after).each(row -> {
+                final OrderRecord latest = rows.order(row, List.of());
+                final boolean wasTriggered = triggers.get(latest.orderId()) == 0
+                        && isTriggeredBefore(connection, latest, firstSteps.get(latest.orderId()));
+                orders.put(latest.orderId(), new OrderAsOf(latest, row, wasTriggered));
+            });
+        }
         return sorted.stream()
                 .map(step -> orders.get(step.orderId()).apply(step))
                 .toList();
     }
 
     private static BoundQuery initialStates(
-            final Connection connection, final Map<Long, Long> triggers, final long after) throws SQLException {
+            final Connection connection, final List<Long> orderIds, final Map<Long, Long> triggers, final long after)
+            throws SQLException {
         final String first = LedgerSchema.hasFirstPrices(connection) ? "order_first_prices" : NO_FIRST_PRICES;
-        final Array ids = connection.createArrayOf("bigint", triggers.keySet().toArray());
+        final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
         final BoundQuery query = new BoundQuery(connection, INITIAL_STATES.replace("$first", first))
                 .with(
                         ids,
                         ids,
-                        connection.createArrayOf("bigint", triggers.values().toArray()));
+                        connection.createArrayOf(
+                                "bigint", orderIds.stream().map(triggers::get).toArray()));
         for (int i = 0; i < SEQUENCES; i++) {
             query.with(after);
         }

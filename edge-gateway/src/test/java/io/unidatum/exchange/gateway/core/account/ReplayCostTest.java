@@ -7,6 +7,7 @@ import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.LongLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
+import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
@@ -117,6 +118,27 @@ class ReplayCostTest {
             assertThat(LongLedger.lockedPartitions(connection))
                     .filteredOn(name -> name.startsWith("trades"))
                     .containsExactly("trades_2024_01_01");
+        }
+    }
+
+    /** Each search for an order's earlier fills visits every partition, and a page may have thousands of orders. */
+    @Test
+    void shouldNotSearchForEarlierFillsOfOrdersThatBeginInThePage() throws SQLException {
+        final String scans =
+                "SELECT sum(seq_scan + idx_scan) FROM pg_stat_xact_user_tables WHERE starts_with(relname, 'trades_')";
+        try (Connection connection = BusyLedger.connect()) {
+            Sql.execute(connection, PagingPlannerSettings.SETTINGS);
+            connection.setAutoCommit(false);
+            final List<OrderStep> steps = OrderSteps.read(
+                            connection, BUSY, new StoredChanges.Cursor(0, 1, 1), Long.MAX_VALUE, 6_000)
+                    .steps();
+            final long scansBefore = Sql.number(connection, scans);
+
+            assertThat(new StoredOrders(new InstrumentDirectory()).replay(connection, steps, 0))
+                    .hasSameSizeAs(steps);
+
+            assertThat(steps.stream().map(OrderStep::orderId).distinct()).hasSizeGreaterThan(1_000);
+            assertThat(Sql.number(connection, scans)).isEqualTo(scansBefore);
         }
     }
 
