@@ -8,8 +8,11 @@ import java.util.Arrays;
  * settlement thread.
  */
 final class WindowPace {
-    /** A single slow commit says nothing about the load, so the fastest of this many counts. */
-    private static final int RECENT_WINDOWS = 3;
+    /**
+     * The second slowest of this many windows counts. A single slow commit says nothing about the load, and neither
+     * does a fast one, because even a saturated machine stores some windows without a wait for the CPU.
+     */
+    private static final int RECENT_WINDOWS = 6;
 
     /**
      * A window lasts the square of its storing time, divided by this. A fixed factor would let settlement keep its
@@ -33,12 +36,12 @@ final class WindowPace {
 
     /** Records that there was nothing to settle. The load has ended, so the next trade must not wait. */
     void onEmpty() {
-        onStored(0);
+        Arrays.fill(storingMs, 0);
     }
 
     /** Returns the minimum length of the next window, in ms. */
     long minWindowMs() {
-        final long fastestMs = Arrays.stream(storingMs).min().orElseThrow();
-        return Math.min(maxWindowMs, fastestMs * fastestMs / STEP_MS);
+        final long usualMs = Arrays.stream(storingMs).sorted().toArray()[RECENT_WINDOWS - 2];
+        return Math.min(maxWindowMs, usualMs * usualMs / STEP_MS);
     }
 }

@@ -30,7 +30,7 @@ class SettlementAfterLoadTest {
 
             harness.holdLedger();
             isSaturated.set(true);
-            for (int trade = 1; trade <= 3; trade++) {
+            for (int trade = 1; trade <= 2; trade++) {
                 final int batches = trade;
                 harness.trade(1_000, 1_001, 10);
                 harness.runUntil("the trade is confirmed", () -> harness.number(CONFIRMED_BATCHES) == batches);

@@ -18,22 +18,38 @@ class WindowPaceTest {
     }
 
     @Test
-    void shouldIgnoreTwoSlowCommitsInARow() {
-        store(3, 3, 3, 200, 200);
+    void shouldIgnoreOneSlowCommit() {
+        store(3, 3, 3, 200);
 
         assertThat(pace.minWindowMs()).isEqualTo(3);
     }
 
     @Test
-    void shouldRecoverWithTheFirstFastCommit() {
-        store(200, 200, 200, 3);
+    void shouldStaySlowThoughASaturatedMachineStoresSomeWindowsQuickly() {
+        store(9, 21, 13, 30, 16, 9);
+
+        assertThat(pace.minWindowMs()).isEqualTo(147);
+    }
+
+    @Test
+    void shouldRecoverAfterFiveFastCommits() {
+        store(200, 200, 200, 200, 200, 200, 3, 3, 3, 3, 3);
 
         assertThat(pace.minWindowMs()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldRecoverAtOnceWhenThereIsNothingToSettle() {
+        store(200, 200, 200);
+
+        pace.onEmpty();
+
+        assertThat(pace.minWindowMs()).isZero();
     }
 
     @Test
     void shouldNotMistakeAClockThatWasSetBackForASlowCommit() {
-        store(200, 200, -60_000);
+        store(-60_000, -60_000, -60_000, -60_000, -60_000, -60_000);
 
         assertThat(pace.minWindowMs()).isZero();
     }
