@@ -67,7 +67,8 @@ class LauncherRuntimeTest {
     @CsvSource({
         "node, JVM_PROFILE, small, .aot",
         "gateway, JVM_PROFILE, small, .aot",
-        "ledger, JVM_PROFILE, small, -lean.aot",
+        "ledger, JVM_PROFILE, small, .aot",
+        "market-data, JVM_PROFILE, small, -lean.aot",
         "node, JVM_PROFILE, server, .aot",
         "gateway, JVM_PROFILE, server, -zgc.aot",
         "ledger, JVM_PROFILE, server, .aot",
