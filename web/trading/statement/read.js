@@ -26,7 +26,7 @@ export async function readStatement(api, period) {
   const warnings = new Set([warning]);
   /** @type {Entry[]} */
   const entries = [];
-  for (let after = '0'; after; ) {
+  for (let after = '0'; after;) {
     const page = await api.get(`/api/v1/account/ledger?${queryOf({ ...bounds, after, limit: PAGE_ENTRIES })}`);
     if (page.archived) {
       throw new Error(t`History before ${page.archived.to.slice(0, 10)} is archived. Support can restore it.`);
