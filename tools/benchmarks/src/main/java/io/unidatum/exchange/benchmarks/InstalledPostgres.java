@@ -85,7 +85,7 @@ public record InstalledPostgres(Path home) {
      *
      * @param folder an empty folder, which becomes the twin's home.
      */
-    Distribution twinOf(final Distribution build, final Path folder) throws IOException {
+    public Distribution twinOf(final Distribution build, final Path folder) throws IOException {
         // A link would not do, because the launcher follows links to find its home.
         final Path launcher = Files.createDirectory(folder.resolve("bin")).resolve("exchange");
         Files.copy(build.launcher(), launcher, StandardCopyOption.COPY_ATTRIBUTES);

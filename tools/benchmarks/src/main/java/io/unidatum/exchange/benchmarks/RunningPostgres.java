@@ -47,7 +47,7 @@ public record RunningPostgres(String version, String flags, Path programs) {
      *
      * @throws IllegalStateException if {@code POSTGRES_HOME} names another one.
      */
-    static void confirm(final Connection connection, final Settings settings) throws IOException, SQLException {
+    public static void confirm(final Connection connection, final Settings settings) throws IOException, SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(QUERY)) {
             row.next();
@@ -58,7 +58,7 @@ public record RunningPostgres(String version, String flags, Path programs) {
     }
 
     /** Returns whether {@code run} uses a server that it does not start. */
-    static boolean isExternal(final Settings settings) {
+    public static boolean isExternal(final Settings settings) {
         return !settings.word("POSTGRES_HOST", "").isEmpty();
     }
 

@@ -5,7 +5,6 @@ import io.unidatum.exchange.benchmarks.Distribution;
 import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Machine;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.benchmarks.StartedExchange;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -11,7 +11,6 @@ import io.unidatum.exchange.benchmarks.Memory;
 import io.unidatum.exchange.benchmarks.ProcessorTimes;
 import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.benchmarks.StartedExchange;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.nio.file.Path;

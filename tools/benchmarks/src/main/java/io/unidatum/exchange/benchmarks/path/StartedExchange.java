@@ -1,5 +1,10 @@
-package io.unidatum.exchange.benchmarks;
+package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.Distribution;
+import io.unidatum.exchange.benchmarks.InstalledPostgres;
+import io.unidatum.exchange.benchmarks.RunningPostgres;
+import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,9 +18,9 @@ import java.util.Optional;
  *
  * @param startUpNs the time that {@code run} needed to become ready.
  */
-public record StartedExchange(RunningExchange running, long startUpNs) {
+record StartedExchange(RunningExchange running, long startUpNs) {
     /** Returns when the exchange is ready and has named its PostgreSQL. {@code cleanup} stops it. */
-    public static StartedExchange start(
+    static StartedExchange start(
             final Distribution build,
             final Path folder,
             final Map<String, String> exchangeSettings,
