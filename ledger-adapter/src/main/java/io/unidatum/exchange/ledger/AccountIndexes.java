@@ -12,11 +12,13 @@ import org.postgresql.util.PSQLException;
  */
 final class AccountIndexes {
     private static final String EXIST = """
-            SELECT to_regclass('trades_maker_account') IS NOT NULL OR to_regclass('trades_taker_account') IS NOT NULL""";
+            SELECT to_regclass('trades_maker_account') IS NOT NULL
+              OR to_regclass('trades_taker_account') IS NOT NULL""";
 
     private static final String HAVE_SUCCESSORS = """
             SELECT count(*) = 2 FROM pg_index
-            WHERE indexrelid IN (to_regclass('trades_maker_market'), to_regclass('trades_taker_market')) AND indisvalid""";
+            WHERE indexrelid IN (to_regclass('trades_maker_market'), to_regclass('trades_taker_market'))
+              AND indisvalid""";
 
     /** The key is that of the archive's maintenance session, "HIST". */
     private static final String LOCK_MAINTENANCE = "SELECT pg_try_advisory_xact_lock(x'48495354'::bigint)";

@@ -97,7 +97,9 @@ class LargeCommandRowsTest {
             for (int poll = 0; poll < journal.frames().size(); poll++) {
                 ledger.follower.doWork();
             }
-            assertThat(ledger.received() - before).isLessThanOrEqualTo(3L * (context.maxBatchRows + ordersPerSlice));
+            final long batches = BatchTransactions.MAX_IN_FLIGHT + 1;
+            assertThat(ledger.received() - before)
+                    .isLessThanOrEqualTo(batches * (context.maxBatchRows + ordersPerSlice));
 
             ledger.catchUp(journal);
         }
