@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -128,13 +129,21 @@ public final class EthereumDevnet implements AutoCloseable {
         if (line == null) {
             throw new IOException(program + " exited during start-up");
         }
-        final Thread reader = new Thread(() -> output.lines().forEach(ignored -> {}), "anvil-output");
+        final Thread reader = new Thread(() -> discard(output), "anvil-output");
         reader.setDaemon(true);
         reader.start();
         final EthereumDevnet node =
                 new EthereumDevnet(URI.create("http://127.0.0.1:" + line.substring(LISTENING.length())), process);
         node.addToken();
         return node;
+    }
+
+    private static void discard(final BufferedReader output) {
+        try {
+            output.transferTo(Writer.nullWriter());
+        } catch (final IOException ignored) {
+            // Stopping the process closes its output, which may happen between two reads.
+        }
     }
 
     public URI url() {
