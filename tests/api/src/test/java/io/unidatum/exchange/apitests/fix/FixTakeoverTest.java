@@ -187,11 +187,14 @@ class FixTakeoverTest {
             }
             await().until(() -> List.of(openOrders(1002), openOrders(1003)).equals(List.of(1, 1)));
 
-            one.suspend(PAUSE, () -> {
+            final Duration halfOfPause = PAUSE.dividedBy(2);
+            one.suspend(halfOfPause, () -> {
                 for (final RawFixClient client : List.of(patient, hasty)) {
                     client.send("35=D|", "25000=5000|11=w2|" + buy);
                     client.send("35=F|", "11=w3|41=w1|");
                 }
+                // The orders must wait in the socket for longer than their window, or the gateway may accept them.
+                TimeUnit.MILLISECONDS.sleep(halfOfPause.toMillis());
                 try (RawFixClient moved = new RawFixClient(other.fixPort(), "HASTY")) {
                     assertThat(moved.logOn(1003)).contains("|35=A|");
                 }
