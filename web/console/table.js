@@ -31,8 +31,15 @@ export function figure(value, asset) {
   return h('span', {}, main, fraction !== '' && h('span', { class: 'fraction' }, fraction));
 }
 
-/** @type {(value: string | null | undefined, asset: string) => HTMLElement | null} */
-export const figureWithAsset = (value, asset) => figure(value, asset) && h('span', {}, figure(value, asset), ` ${asset}`);
+/**
+ * @param {string | null | undefined} value
+ * @param {string} asset
+ * @returns {HTMLElement | null}
+ */
+export function figureWithAsset(value, asset) {
+  const digits = figure(value, asset);
+  return digits && h('span', {}, digits, ` ${asset}`);
+}
 
 export const hint = (...text) => h('p', { class: 'hint' }, ...text);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** Tests the first screen of somebody who has not logged in. */
+/** Tests the first screen of a visitor who is not logged in. */
 abstract class PageVisitorCases extends PageCases {
     private static final String OUT_OF_SIGHT = """
             return ['price-chart .u-over', '.sides', '#ticket-price', '#start', '.asks'].filter((selector) => {
