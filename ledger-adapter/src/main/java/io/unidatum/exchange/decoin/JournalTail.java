@@ -15,10 +15,10 @@ import java.util.Optional;
  */
 final class JournalTail implements DecListener {
     /**
-     * The ledger has at most four unwritten batches, in which each change takes at least one row, so the tail reaches
-     * back to the ledger's position. If larger batches overflow it, windows only wait until the ledger has caught up.
+     * Each change takes at least one row of the ledger's unwritten batches, so the tail reaches back to the ledger's
+     * position. If larger batches overflow it, windows only wait until the ledger has caught up.
      */
-    static final int CAPACITY = 4 * LedgerContext.DEFAULT_MAX_BATCH_ROWS;
+    static final int CAPACITY = LedgerContext.MAX_UNWRITTEN_BATCHES * LedgerContext.DEFAULT_MAX_BATCH_ROWS;
 
     private final Wakeup wakeup = new Wakeup();
     private final Deque<Change> changes = new ArrayDeque<>();

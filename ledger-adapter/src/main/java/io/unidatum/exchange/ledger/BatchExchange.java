@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 final class BatchExchange {
     private final JournalBatch[] ring = Stream.generate(JournalBatch::new)
-            .limit(BatchTransactions.MAX_IN_FLIGHT + 1)
+            .limit(LedgerContext.MAX_UNWRITTEN_BATCHES)
             .toArray(JournalBatch[]::new);
     private volatile long handedOver;
     private volatile long released;

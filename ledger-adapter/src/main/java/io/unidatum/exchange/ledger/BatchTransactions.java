@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>While the ledger is behind, up to three connections take the batches in turn. New orders and trades are most of
  * the work and depend on no other row, so they are {@linkplain CopyAhead copied ahead}. Everything else waits for the
- * previous commit. One batch can thus commit while the next copies its trades, and the third its orders.
+ * previous commit. One batch can thus commit while the next two are copied.
  *
  * <p>The wait for the previous commit happens in this process, so PostgreSQL cannot detect a deadlock: another session
  * may wait for a later transaction while it blocks an earlier one. Overlapping transactions therefore have a short lock

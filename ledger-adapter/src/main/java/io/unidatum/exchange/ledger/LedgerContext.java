@@ -18,6 +18,9 @@ public final class LedgerContext extends ComponentContext {
     /** The value of {@link #maxBatchRows} in production. Only tests and benchmarks use another. */
     public static final int DEFAULT_MAX_BATCH_ROWS = 30_000;
 
+    /** The batches that can be in flight to PostgreSQL, and the one that is filled meanwhile. */
+    public static final int MAX_UNWRITTEN_BATCHES = BatchTransactions.MAX_IN_FLIGHT + 1;
+
     private static final int MIN_POOL_SIZE = 2;
 
     /** The port of the status server. Tests use 0 to bind any free port. */

@@ -97,7 +97,7 @@ class LargeCommandRowsTest {
             for (int poll = 0; poll < journal.frames().size(); poll++) {
                 ledger.follower.doWork();
             }
-            final long batches = BatchTransactions.MAX_IN_FLIGHT + 1;
+            final long batches = LedgerContext.MAX_UNWRITTEN_BATCHES;
             assertThat(ledger.received() - before)
                     .isLessThanOrEqualTo(batches * (context.maxBatchRows + ordersPerSlice));
 
