@@ -31,6 +31,12 @@ final class Turn {
     private static final long COLD_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_COMMIT_SAMPLES = 2_000;
 
+    /**
+     * PostgreSQL bounds the binary load, and its autovacuum runs once a minute. In a load of a few seconds, that run
+     * would change the throughput by a tenth.
+     */
+    private static final int BINARY_DURATIONS = 3;
+
     private final Map<Figure, Double> figures = new LinkedHashMap<>();
     private final Map<String, Long> pids = new HashMap<>();
     private final Settings settings;
@@ -119,7 +125,7 @@ final class Turn {
     private void binary() throws IOException, InterruptedException, SQLException {
         try (Traders traders = exchange.overBinary(pairs)) {
             exchange.catchUp(traders.closed(durationNs / 10));
-            fullLoad("binary", traders, durationNs / 2);
+            fullLoad("binary", traders, BINARY_DURATIONS * durationNs);
         }
     }
 
