@@ -3,6 +3,7 @@ package io.unidatum.exchange.webhooks;
 import io.unidatum.exchange.runtime.WebhookUrl;
 import io.unidatum.exchange.runtime.http.BoundedVertxClient.Status;
 import io.unidatum.exchange.runtime.http.NotSentException;
+import io.unidatum.exchange.runtime.http.ServerAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.webhooks;
 
 import io.unidatum.exchange.runtime.http.BoundedVertxClient;
+import io.unidatum.exchange.runtime.http.ServerAddresses;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -77,7 +78,7 @@ public final class BoundedVertxClient {
             bounded.setConnectTimeout(timeoutMs);
         }
         final Promise<T> outcome = Promise.promise();
-        final Future<HttpClientRequest> connected = http.request(bounded);
+        final Future<HttpClientRequest> connected = withServer(bounded).compose(http::request);
         final long timer = vertx.setTimer(timeoutMs, id -> {
             final IOException late = BoundedHttpClient.timedOut(timeout);
             if (outcome.tryFail(connected.succeeded() ? late : new NotSentException(late))) {
@@ -95,6 +96,20 @@ public final class BoundedVertxClient {
             }
         });
         return outcome.future().andThen(result -> vertx.cancelTimer(timer));
+    }
+
+    /**
+     * Resolves the host for each call, from a cache that obeys the time to live. Vert.x's client would keep an address
+     * for five minutes, and so miss a pod that has restarted with a new one.
+     */
+    private Future<RequestOptions> withServer(final RequestOptions options) {
+        if (options.getServer() != null) {
+            return Future.succeededFuture(options);
+        }
+        return ((VertxInternal) vertx)
+                .nameResolver()
+                .resolve(options.getHost())
+                .map(address -> options.setServer(ServerAddresses.literal(address, options.getPort())));
     }
 
     private Future<Response> read(final HttpClientResponse response) {
