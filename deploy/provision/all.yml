@@ -150,9 +150,12 @@
     - name: Wait until the exchange is healthy
       command: "{{ folder }}/exchange status"
       register: status
-      # A lost host keeps it from being healthy; each remaining process has been checked above.
-      until: "'The exchange is healthy' in status.stdout or degraded and ' leader, ' in status.stdout"
-      failed_when: status.rc != 0 and not (degraded and ' leader, ' in status.stdout)
+      vars:
+        # With a lost host, each remaining process has been checked above.
+        is_serving: "{{ 'all its processes are serving' in status.stdout or degraded and ' leader, ' in status.stdout }}"
+      # A problem that outlasts a minute needs the operator. For example, a new network has no reserve for fees.
+      until: status.rc == 0 or is_serving and (degraded or status.attempts > [6, tries | int // 3 - 1] | min)
+      failed_when: status.rc != 0 and not is_serving
       retries: "{{ tries | int // 3 }}"
       delay: 9
       changed_when: false
@@ -165,6 +168,9 @@
           Customers: https://{{ public_name }}
           Operators: {{ folder }}/exchange admin --help
           Keep a copy of {{ folder }} offline: it rebuilds this machine, and secrets/ledger/custody.seed is the exchange's DEC.
+          {% if status.rc != 0 %}
+          WARNING: the exchange is installed, but has the problems that are listed above.
+          {% endif %}
           {% if not backup_settings.BACKUP_REPOSITORY | default('') %}
           WARNING: the only backups are on this machine. Set BACKUP_REPOSITORY: see 'exchange manual backup#the-off-site-copy'.
           {% endif %}

@@ -23,6 +23,7 @@ case "$*" in
     "get jobs "*) cat "$CLUSTER/job" ;;
     "get statefulset/exchange-backups "*.metadata.name*) echo exchange-backups ;;
     *"preflight backups") cat "$CLUSTER/preflight"; exit 1 ;;
+    *"start status") cat "$CLUSTER/status"; grep -q 'is healthy' "$CLUSTER/status" ;;
     *.replicas*) echo 2 ;;
     "get pod/"*) if grep -q "delete pod ${2#pod/}" "$CLUSTER/log"; then echo new; else echo old; fi ;;
     *updateRevision*) echo new ;;
@@ -52,7 +53,7 @@ class InstallTest(unittest.TestCase):
         for name in ("access-key-id", "secret-access-key"):
             (self.secrets / "bucket" / name).write_text("credential\n")
         state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum", "image": "", "health": ""}
-        state["job"] = ""
+        state |= {"job": "", "status": "The exchange is healthy."}
         for name, text in {"kubectl": KUBECTL, "helm": HELM, **state}.items():
             (self.folder / name).write_text(text)
             (self.folder / name).chmod(0o700)
@@ -148,6 +149,16 @@ class InstallTest(unittest.TestCase):
         self.assertEqual(self.install()[0], "")
         (self.folder / "preflight").write_text("FAILED  pg_dump: error: aborting because of server version mismatch\n")
         self.assertIn("every backup will fail", self.install()[0])
+
+    def test_fails_for_a_lost_process_but_not_for_a_degraded_one(self) -> None:
+        values = self.folder / "values.yaml"
+        values.write_text(values.read_text().replace("bucket: backups", "bucket: ''"))
+        (self.folder / "job").write_text("job/exchange-setup")
+        (self.folder / "preflight").write_text("OK      pg_dump: can read the whole database\n")
+        (self.folder / "status").write_text("The exchange is not healthy, but all its processes are serving.")
+        self.assertEqual(self.install()[0], "")
+        (self.folder / "status").write_text("The exchange is not healthy.")
+        self.assertIn("does not work", self.install()[0])
 
     def test_cluster_test_refuses_to_run_without_a_context(self) -> None:
         (self.folder / "kubectl").write_text(f"#!/bin/sh\necho called >>{self.folder}/log")

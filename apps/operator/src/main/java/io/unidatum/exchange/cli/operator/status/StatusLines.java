@@ -60,14 +60,12 @@ final class StatusLines {
                     line.name(),
                     line.endpoint(),
                     status.isEmpty() ? "DOWN" : status,
-                    response.code() == 0 || line.isNode()
-                            ? ofNode(response)
-                            : of(response.summary()) + causes(response));
+                    response.code() == 0 || line.isNode() ? ofNode(response) : ofOtherProcess(response));
         }
         final List<String> problems = new ArrayList<>();
         lines.forEach(
                 line -> ProcessVerdict.problem(line.name(), line.response()).ifPresent(problems::add));
-        if (lines.stream().noneMatch(line -> line.response().node().isLeader())) {
+        if (!hasLeader()) {
             problems.add("no node leads");
         }
         final boolean isHealthy = problems.isEmpty();
@@ -81,8 +79,32 @@ final class StatusLines {
         if (!isHealthy) {
             out.println("Problems: " + String.join(", ", problems) + ".");
         }
-        out.println("The exchange is " + (isHealthy ? "healthy." : "not healthy."));
+        out.println("The exchange is " + verdict(isHealthy) + ".");
         return isHealthy;
+    }
+
+    /** The installers read these words, because a problem such as an empty fee reserve must not stop them. */
+    private String verdict(final boolean isHealthy) {
+        if (isHealthy) {
+            return "healthy";
+        }
+        final boolean allServe = lines.stream()
+                .map(Line::response)
+                .allMatch(response -> response.ok() && !response.summary().isStarved());
+        return allServe && hasLeader() ? "not healthy, but all its processes are serving" : "not healthy";
+    }
+
+    /** A gateway can be degraded while every process is UP, so its line says which component it objects to. */
+    private static String ofOtherProcess(final Health.Response response) {
+        final List<String> parts = new ArrayList<>();
+        parts.add(of(response.summary()) + causes(response));
+        response.components().map(GatewayFindings::of).ifPresent(parts::addAll);
+        parts.removeIf(String::isEmpty);
+        return oneLine(String.join("; ", parts));
+    }
+
+    private boolean hasLeader() {
+        return lines.stream().anyMatch(line -> line.response().node().isLeader());
     }
 
     private static Optional<String> heapProblem(final HealthSummary health) {
