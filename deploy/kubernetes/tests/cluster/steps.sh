@@ -160,9 +160,15 @@ step_restore() {
     else
         from_manual "3b. Restore PostgreSQL from a dump"
     fi
-    from_manual "4. Start with trading halted"
-    from_manual "5. Resume"
+    # 'adopt' fails until the operator has dealt with the lost deposit.
+    from_manual "4. Start with trading halted" | tee "$folder/adopt.txt" || true
+    grep --line-regexp "exchange admin deposit $account USD 7000 --id=lost-$account" "$folder/adopt.txt" \
+        || fail "adopt does not print the command that repeats the lost deposit"
     prints 1234.5 operator admin show balances $account || fail "the balance is not that of the backup"
+    operator admin deposit $account USD 7000 --id="lost-$account"
+    operator settlement adopt
+    from_manual "5. Resume"
+    prints 8234.5 operator admin show balances $account || fail "the lost deposit is not credited exactly once"
     # The earlier backups and the bucket now contain history that the exchange has abandoned.
     check_backup
 }
