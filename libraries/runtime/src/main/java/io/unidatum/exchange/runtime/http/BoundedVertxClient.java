@@ -51,6 +51,7 @@ public final class BoundedVertxClient {
     /**
      * Sends a request.
      *
+     * @param options the request, which must name a host and a port.
      * @param body the request body, or null if there is none.
      * @param timeout the time allowed from this call to the last byte of the response.
      */
@@ -78,7 +79,7 @@ public final class BoundedVertxClient {
             bounded.setConnectTimeout(timeoutMs);
         }
         final Promise<T> outcome = Promise.promise();
-        final Future<HttpClientRequest> connected = withServer(bounded).compose(http::request);
+        final Future<HttpClientRequest> connected = connect(bounded);
         final long timer = vertx.setTimer(timeoutMs, id -> {
             final IOException late = BoundedHttpClient.timedOut(timeout);
             if (outcome.tryFail(connected.succeeded() ? late : new NotSentException(late))) {
@@ -101,15 +102,18 @@ public final class BoundedVertxClient {
     /**
      * Resolves the host for each call, from a cache that obeys the time to live. Vert.x's client would keep an address
      * for five minutes, and so miss a pod that has restarted with a new one.
+     *
+     * @return a future that belongs to a Vert.x context, so that its handlers never run on the caller's own thread.
      */
-    private Future<RequestOptions> withServer(final RequestOptions options) {
+    private Future<HttpClientRequest> connect(final RequestOptions options) {
         if (options.getServer() != null) {
-            return Future.succeededFuture(options);
+            return http.request(options);
         }
         return ((VertxInternal) vertx)
                 .nameResolver()
                 .resolve(options.getHost())
-                .map(address -> options.setServer(ServerAddresses.literal(address, options.getPort())));
+                .compose(address ->
+                        http.request(options.setServer(ServerAddresses.literal(address, options.getPort()))));
     }
 
     private Future<Response> read(final HttpClientResponse response) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.StallingServer;
 import io.unidatum.exchange.testing.StallingServer.Mode;
 import io.vertx.core.Context;
@@ -14,6 +15,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class BoundedVertxClientTest {
@@ -104,5 +108,27 @@ class BoundedVertxClientTest {
                 .onFailure(seen::completeExceptionally));
 
         assertThat(seen.join()).isEqualTo(host);
+    }
+
+    /** A response would be lost if the caller's thread attached the reader. The race shows best on a single core. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLoseNoResponseForACallerOutsideVertx(final boolean isServerGiven) {
+        final int port = vertx.createHttpServer()
+                .requestHandler(request -> request.response().end("ok"))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        final RequestOptions request = new RequestOptions().setHost(CONTAINER).setPort(port);
+        if (isServerGiven) {
+            request.setServer(SocketAddress.inetSocketAddress(port, "127.0.0.1"));
+        }
+
+        for (int i = 0; i < 10_000; i++) {
+            assertThat(client.send(request, null, LONG).await().body())
+                    .as("call %d", i)
+                    .hasToString("ok");
+        }
     }
 }
