@@ -153,10 +153,13 @@
       vars:
         # With a lost host, each remaining process has been checked above.
         is_serving: "{{ 'all its processes are serving' in status.stdout or degraded and ' leader, ' in status.stdout }}"
+        allowed_retries: "{{ tries | int // 3 }}"
+        # Seven attempts take a minute. Ansible fails a task that is still waiting at its last attempt.
+        has_waited: "{{ status.attempts >= 7 or status.attempts >= allowed_retries | int }}"
       # A problem that outlasts a minute needs the operator. For example, a new network has no reserve for fees.
-      until: status.rc == 0 or is_serving and (degraded or status.attempts > [6, tries | int // 3 - 1] | min)
+      until: status.rc == 0 or is_serving and (degraded or has_waited)
       failed_when: status.rc != 0 and not is_serving
-      retries: "{{ tries | int // 3 }}"
+      retries: "{{ allowed_retries }}"
       delay: 9
       changed_when: false
     - import_tasks: tasks/unknown-keys.yml

@@ -12,6 +12,11 @@ import java.util.Set;
 final class ProcessVerdict {
     private ProcessVerdict() {}
 
+    /** Returns whether a process handles requests, although it may have a {@link #problem}. */
+    static boolean isServing(final Health.Response response) {
+        return response.ok() && !response.summary().isStarved();
+    }
+
     /** Returns the problem of a process that reports its own health. HTTP 200 alone says only that it serves. */
     static Optional<String> problem(final String name, final Health.Response response) {
         final HealthSummary health = response.summary();
@@ -21,7 +26,7 @@ final class ProcessVerdict {
         if (health.isStarved()) {
             return Optional.of(name + " is out of heap");
         }
-        if (!response.ok() || !isUp(response)) {
+        if (!isServing(response) || !isUp(response)) {
             return Optional.of(name + " is " + (health.status().isEmpty() ? "in an unknown state" : health.status()));
         }
         final NodeHealth.Disk disk = response.node().disk();

@@ -88,9 +88,7 @@ final class StatusLines {
         if (isHealthy) {
             return "healthy";
         }
-        final boolean allServe = lines.stream()
-                .map(Line::response)
-                .allMatch(response -> response.ok() && !response.summary().isStarved());
+        final boolean allServe = lines.stream().map(Line::response).allMatch(ProcessVerdict::isServing);
         return allServe && hasLeader() ? "not healthy, but all its processes are serving" : "not healthy";
     }
 
