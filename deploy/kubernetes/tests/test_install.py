@@ -141,19 +141,20 @@ class InstallTest(unittest.TestCase):
                 self.assertEqual(self.install()[0], "")
                 self.assertEqual((self.folder / "images").read_text().split(), applied)
 
-    def test_fails_if_postgres_is_too_new_for_its_dumps(self) -> None:
+    def prepare_setup_job_without_bucket(self) -> None:
         values = self.folder / "values.yaml"
         values.write_text(values.read_text().replace("bucket: backups", "bucket: ''"))
         (self.folder / "job").write_text("job/exchange-setup")
+
+    def test_fails_if_postgres_is_too_new_for_its_dumps(self) -> None:
+        self.prepare_setup_job_without_bucket()
         (self.folder / "preflight").write_text("FAILED  clock: wrong\nOK      pg_dump: can read the whole database\n")
         self.assertEqual(self.install()[0], "")
         (self.folder / "preflight").write_text("FAILED  pg_dump: error: aborting because of server version mismatch\n")
         self.assertIn("every backup will fail", self.install()[0])
 
     def test_fails_for_a_lost_process_but_not_for_a_degraded_one(self) -> None:
-        values = self.folder / "values.yaml"
-        values.write_text(values.read_text().replace("bucket: backups", "bucket: ''"))
-        (self.folder / "job").write_text("job/exchange-setup")
+        self.prepare_setup_job_without_bucket()
         (self.folder / "preflight").write_text("OK      pg_dump: can read the whole database\n")
         (self.folder / "status").write_text("The exchange is not healthy, but all its processes are serving.")
         self.assertEqual(self.install()[0], "")

@@ -120,7 +120,9 @@ from_manual() {
     ln --symbolic --force --no-dereference "$root/deploy" "$folder/deploy"
     pushd "$folder" >/dev/null || return
     eval "$commands"
+    local -i status=$?
     popd >/dev/null || return
+    return "$status"
 }
 
 clean_up() {

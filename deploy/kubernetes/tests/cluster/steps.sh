@@ -161,7 +161,7 @@ step_restore() {
         from_manual "3b. Restore PostgreSQL from a dump"
     fi
     # 'adopt' fails until the operator has dealt with the lost deposit.
-    from_manual "4. Start with trading halted" | tee "$folder/adopt.txt" || true
+    ! from_manual "4. Start with trading halted" | tee "$folder/adopt.txt" || fail "adopt has ignored the lost deposit"
     grep --line-regexp "exchange admin deposit $account USD 7000 --id=lost-$account" "$folder/adopt.txt" \
         || fail "adopt does not print the command that repeats the lost deposit"
     prints 1234.5 operator admin show balances $account || fail "the balance is not that of the backup"
