@@ -11,6 +11,13 @@ complete_backup() {
 
 restore() { "$root/deploy/exchange" restore "$@"; }
 
+# Runs the commands that 'adopt' prints. They include the role of the operators' page, if 'renewal' has granted it.
+repeat_lost_changes() {
+    "$root/deploy/exchange" operator settlement adopt --dry-run >"$folder/adopt"
+    sed -n "s#^exchange admin #'$root/deploy/exchange' operator admin #p" "$folder/adopt" >"$folder/repeat"
+    bash -ex "$folder/repeat"
+}
+
 # Kills a restore, with all that it has started, once it has begun to replace the data.
 interrupt_restore() {
     local pid
@@ -81,12 +88,16 @@ step_restore() {
     check 'after backup' 'committed' commit 2
     check 'after backup' 'credited' deposit
     check 'after backup' 'completed' withdraw
+    check 'after backup' 'USD' "$root/deploy/exchange" operator admin deposit 1001 USD 7 --id lost-wire
     check restore-db 'is healthy' refuses "$root/deploy/exchange" restore-db latest
     check restore 'Withdrawals requested.*: [1-9]' restore latest --check
     check restore 'nothing was changed' refuses restore latest
     check down 'emov' make down
     check status 'no exchange runs' refuses make status
-    check restore 'Settlement has resumed' manual containers.md 'restore latest' '/--check/d; /resume all/d; s/latest/& --yes/'
+    check restore 'These changes are lost' refuses manual containers.md 'restore latest' \
+        '/--check/d; /resume all/d; s/latest/& --yes/'
+    check restore 'deposit 1001 USD 7 --id=lost-wire' repeat_lost_changes
+    check restore 'Settlement has resumed' restore latest
     check restore '^1$' commits
     trade restore
     check restore 'credited' deposit
