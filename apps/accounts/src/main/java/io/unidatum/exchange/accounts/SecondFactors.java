@@ -48,12 +48,16 @@ final class SecondFactors {
     List<String> confirm(final Person person, final String code) {
         attempts.take("code " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         final List<String> codes = database.run(connection -> {
-            if (!consumeTotp(connection, person, "totp_pending", code)) {
+            // The last used step belongs to the old secret, so it does not restrict the first code of the new one.
+            final long step = matchingStep(connection, person, "totp_pending", code);
+            if (step < 0) {
                 throw wrongCode();
             }
             Sql.change(
                     connection,
-                    "UPDATE person SET totp_secret = totp_pending, totp_pending = NULL WHERE person_id = ?",
+                    "UPDATE person SET totp_secret = totp_pending, totp_pending = NULL, totp_step = ?"
+                            + " WHERE person_id = ?",
+                    step,
                     person.id());
             notifier.inform(
                     connection,
@@ -107,8 +111,8 @@ final class SecondFactors {
         }
         final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
         attempts.take(subject, MAX_ATTEMPTS, LIMIT_WINDOW);
-        final boolean isValid = database.run(connection ->
-                consumeTotp(connection, person, "totp_secret", code) || useRecoveryCode(connection, person, code));
+        final boolean isValid = database.run(
+                connection -> consumeTotp(connection, person, code) || useRecoveryCode(connection, person, code));
         if (!isValid) {
             throw wrongCode();
         }
@@ -165,15 +169,9 @@ final class SecondFactors {
     }
 
     /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
-    private boolean consumeTotp(
-            final Connection connection, final Person person, final String column, final String code)
+    private boolean consumeTotp(final Connection connection, final Person person, final String code)
             throws SQLException {
-        final byte[] secret = Sql.find(
-                connection,
-                "SELECT " + column + " FROM person WHERE person_id = ? FOR UPDATE",
-                row -> row.getBytes(1),
-                person.id());
-        final long step = secret == null ? -1 : OneTimeCodes.stepOf(secret, code, Instant.now());
+        final long step = matchingStep(connection, person, "totp_secret", code);
         return step >= 0
                 && Sql.change(
                                 connection,
@@ -182,6 +180,18 @@ final class SecondFactors {
                                 person.id(),
                                 step)
                         == 1;
+    }
+
+    /** Locks the user's row, and returns the time step in which the column's secret gives the code, or -1. */
+    private static long matchingStep(
+            final Connection connection, final Person person, final String column, final String code)
+            throws SQLException {
+        final byte[] secret = Sql.find(
+                connection,
+                "SELECT " + column + " FROM person WHERE person_id = ? FOR UPDATE",
+                row -> row.getBytes(1),
+                person.id());
+        return secret == null ? -1 : OneTimeCodes.stepOf(secret, code, Instant.now());
     }
 
     /** Normalises a code, which users may enter with spaces, hyphens or capitals. */

@@ -18,7 +18,9 @@ final class LoginService {
     private static final int BUCKETS = 4_096;
 
     private final Map<Integer, Attempts> attempts = new HashMap<>();
+    /** The last used time step of each TOTP secret. A new invitation gives a name a new secret with unused codes. */
     private final Map<String, Long> lastSteps = new HashMap<>();
+
     private final PeopleFile people;
     private final Passwords passwords;
     private final Ed25519Key key;
@@ -44,7 +46,7 @@ final class LoginService {
         countAttempt(name);
         final ConsoleUser person = people.find(name);
         final boolean isValid = passwords.verify(password, person == null ? null : person.password());
-        if (!isValid || !consumeTotp(name, HexFormat.of().parseHex(person.secret()), code)) {
+        if (!isValid || !consumeTotp(HexFormat.of().parseHex(person.secret()), code)) {
             throw new RequestRefusal(
                     401,
                     "WRONG_LOG_IN",
@@ -75,7 +77,7 @@ final class LoginService {
         } else {
             final byte[] secret = Invitation.secretOf(token, key);
             Passwords.check(password == null ? "" : password, invitation.name() + "@");
-            if (!consumeTotp(invitation.name(), secret, code)) {
+            if (!consumeTotp(secret, code)) {
                 throw new RequestRefusal(
                         401, "WRONG_CODE", "this code is wrong: enter the one that your app shows now");
             }
@@ -100,12 +102,13 @@ final class LoginService {
         return invitation;
     }
 
-    private synchronized boolean consumeTotp(final String name, final byte[] secret, final String code) {
+    private synchronized boolean consumeTotp(final byte[] secret, final String code) {
+        final String hexSecret = HexFormat.of().formatHex(secret);
         final long step = OneTimeCodes.stepOf(secret, code == null ? "" : code, clock.instant());
-        if (step < 0 || step <= lastSteps.getOrDefault(name, -1L)) {
+        if (step < 0 || step <= lastSteps.getOrDefault(hexSecret, -1L)) {
             return false;
         }
-        lastSteps.put(name, step);
+        lastSteps.put(hexSecret, step);
         return true;
     }
 

@@ -59,6 +59,22 @@ class LoginServiceTest {
     }
 
     @Test
+    void shouldAcceptTheFirstCodeOfANewInvitationInTheTimeStepOfTheLastLogIn() {
+        final LoginService logins = logins(false);
+        final String first = invite("ana");
+        logins.accept(first, PASSWORD, code(first));
+        now = now.plusSeconds(1);
+
+        final String second = invite("ana");
+        assertThat(logins.accept(second, PASSWORD, code(second)).name()).isEqualTo("ana");
+        assertThatThrownBy(() -> logins.logIn("ana", PASSWORD, code(second)))
+                .hasMessageContaining("each code works only once");
+        now = now.plusSeconds(30);
+        assertThatThrownBy(() -> logins.logIn("ana", PASSWORD, code(first))).hasMessageContaining("code is wrong");
+        assertThat(logins.logIn("ana", PASSWORD, code(second)).name()).isEqualTo("ana");
+    }
+
+    @Test
     void shouldBlockLogInTemporarilyAfterRepeatedFailures() {
         final String token = invite("ana");
         final LoginService logins = logins(false);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -135,6 +136,26 @@ abstract class PeopleSessionCases extends PeopleExchange {
                         .asBoolean())
                 .isFalse();
         await().until(() -> gus.here().get("/api/v1/account/info").status() == 401);
+    }
+
+    @Test
+    void shouldReplaceAnAppWithCodesOfTheSameTimeStep() {
+        final String email = "gwen@example.com";
+        final String path = "/api/v1/people/second-factor";
+        final Person gwen = signUp(email);
+        final byte[] oldSecret = gwen.enrol().secret();
+        final byte[] newSecret = new Base32().decode(gwen.here().post(path, "").text("secret"));
+        // The enrolment has used the current step, so both apps show the code of the next one.
+        final Instant next = Instant.now().plusSeconds(30);
+        final String oldCode = OneTimeCodes.codeAt(oldSecret, next);
+        final String newCode = OneTimeCodes.codeAt(newSecret, next);
+
+        final RestClient.Response replaced =
+                gwen.here().put(path, "{\"present_code\":\"" + oldCode + "\",\"code\":\"" + newCode + "\"}");
+
+        assertThat(replaced.json().path("recovery_codes")).hasSize(10);
+        assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + newCode).code()).isEqualTo("WRONG_CODE");
+        assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + oldCode).code()).isEqualTo("WRONG_CODE");
     }
 
     @Test
