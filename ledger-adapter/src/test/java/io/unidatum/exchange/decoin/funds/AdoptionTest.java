@@ -110,8 +110,11 @@ class AdoptionTest {
         harness.crash();
         harness.backUpRecords();
         start(CustodyMode.POOLED);
-        harness.pay(harness.depositAddress(FIRST), 5 * DEC);
-        harness.runUntil("swept", () -> harness.isAtRest() && harness.ledger(FIRST) == 105 * DEC);
+        final String deposit = harness.depositAddress(FIRST);
+        harness.pay(deposit, 5 * DEC);
+        harness.runUntil(
+                "credited and swept",
+                () -> harness.isAtRest() && harness.ledger(FIRST) == 105 * DEC && harness.balance(deposit) == 0);
         harness.crash();
         harness.restoreRecords();
         final String flows = "SELECT count(*) FROM settlement_external_flows WHERE sender <> 'system'";
